@@ -29,7 +29,7 @@ import { timingsOf } from './setup/timings.ts';
 const DEFAULTS = { tickTime: 2_000, syncLimit: 5 };
 const CONCURRENCY = 2;
 /** Matches names that look like a host: `zk-1`, `node3`, `10.0.0.3`, `zk.example.com`. */
-const HOST_LIKE = /^(?:zk|zoo)|^[a-z]+-?\d{1,3}$|\./i;
+const HOST_LIKE = /^(?:zk|zoo)|^[a-z]+-?\d{1,3}$|^[\d.]+$|\.[a-z][\w-]*$/i;
 
 const QUORUM_ROLES: ReadonlySet<string> = new Set(['looking', 'following', 'leading', 'observing']);
 

@@ -50,6 +50,11 @@ export async function runPass<Name extends PassName>(
 ): Promise<PassResult<Name>> {
   const { dialect } = log;
   const pass: Pass<PassResult<Name>> = passes[name];
+  const file = log.sharedFile?.();
+  if (name === 'clientLines' && file?.dialect.parts?.includes(dialect) && !log.hasBlankedLines) {
+    const lines = (await readOnce(file, 'clientLinesOfParts', control)).get(dialect.name);
+    if (lines) return lines as PassResult<Name>;
+  }
   // A worker thread detects the dialect from the file alone, so it would miss `restamp`'s corrections.
   const fromThread =
     dialect.restamp || pass.isShort?.(dialect) ? undefined : await log.inThread?.(name, control, options);

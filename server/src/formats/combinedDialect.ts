@@ -9,6 +9,7 @@ export function combinedDialect(dialects: readonly Dialect[]): Dialect {
   if (!first) throw new RangeError('There is no dialect to combine.');
   const base = { ...first };
   delete base.levelAt;
+  delete base.prefix;
   return {
     ...base,
     headerFinder: (firstLine) => combinedFinder(dialects.map((dialect) => dialect.headerFinder(firstLine))),

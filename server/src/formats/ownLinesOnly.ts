@@ -1,9 +1,10 @@
 import type { Dialect, HeaderFinder, Purpose, Section } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
+import type { SourcePrefix } from '../log/wrapping.ts';
 
 /** Whether a line belongs to a particular log in a shared file. */
-type IsOwn = (line: string) => boolean;
+export type IsOwn = ((line: string) => boolean) & { readonly prefix?: SourcePrefix };
 
 /**
  * Wraps a dialect so that it parses only the lines that `isOwn` accepts, and ignores the rest of the file.
@@ -15,6 +16,7 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
   delete base.hasUniformHeaders;
   return {
     ...base,
+    ...(isOwn.prefix && { prefix: isOwn.prefix }),
     ...(dayOrders && {
       dayOrders: dayOrders.map((order) => ({ ...order, dialect: ownLinesOnly(order.dialect, isOwn) })),
     }),
@@ -28,19 +30,19 @@ export function ownLinesOnly(dialect: Dialect, isOwn: IsOwn): Dialect {
       sessions: { ...sessions, parseLine: (line) => (isOwn(line) ? sessions.parseLine(line) : undefined) },
     }),
     stepAt: (bytes, start, end) =>
-      isOwn(textOf(bytes, start, end)) ? (dialect.stepAt?.(bytes, start, end) ?? 0) : 0,
+      isOwnAt(isOwn, bytes, start, end) ? (dialect.stepAt?.(bytes, start, end) ?? 0) : 0,
   };
 }
 
 const ownHeaderFinder = (finder: HeaderFinder, isOwn: IsOwn): HeaderFinder => ({
   stampAt: (bytes, start, end) =>
-    isOwn(textOf(bytes, start, end)) ? finder.stampAt(bytes, start, end) : NO_STAMP,
-  isFromOtherLog: (bytes, start, end) => !isOwn(textOf(bytes, start, end)),
+    isOwnAt(isOwn, bytes, start, end) ? finder.stampAt(bytes, start, end) : NO_STAMP,
+  isFromOtherLog: (bytes, start, end) => !isOwnAt(isOwn, bytes, start, end),
 });
 
 const decoder = new TextDecoder();
-const textOf = (bytes: Uint8Array, start: number, end: number): string =>
-  start === end ? '' : decoder.decode(bytes.subarray(start, end));
+const isOwnAt = (isOwn: IsOwn, bytes: Uint8Array, start: number, end: number): boolean =>
+  isOwn.prefix?.isAt(bytes, start) ?? isOwn(start === end ? '' : decoder.decode(bytes.subarray(start, end)));
 
 function readOwn(
   dialect: Dialect,

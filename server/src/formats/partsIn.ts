@@ -1,14 +1,19 @@
 import type { Dialect, FileHead, HeaderFinder, LogFormat, LogPart } from '../log/format.ts';
 import { listsBy, only } from '../log/listsBy.ts';
 import { isHostProgram, readSyslogLine } from '../log/syslogHeader.ts';
+import type { LogCollector, Stated, UnwrappedLine } from '../log/wrapping.ts';
+import { combinedDialect } from './combinedDialect.ts';
 import { gcTextStart } from './gc/logCollector.ts';
 import { formats } from './index.ts';
-import { sourceFilter, splitSource } from './layouts/collector.ts';
+import { splitSource, statedBySource } from './layouts/collector.ts';
 import { dateStart, FRAME, LEVEL } from './layouts/loggerTextStart.ts';
+import { syslogCollector } from './layouts/syslogCollector.ts';
+import { outerWrapperOf, sourceFilter, wrapperOf } from './layouts/wrappers.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { genericLog } from './timed/index.ts';
 import { hidesServer } from './unparsedLines.ts';
+import { zookeeper } from './zookeeper/index.ts';
 
 /**
  * Finds the logs that share one file. Empty if the file holds a single log.
@@ -17,22 +22,21 @@ import { hidesServer } from './unparsedLines.ts';
  * write to the same output.
  */
 export function partsIn(head: FileHead, detected: Recognised, candidates = formats): readonly LogPart[] {
-  const parts = detected.parts ?? mainProgramIn(head, detected);
-  if (parts)
-    return withPlaces([...parts, ...otherSources(head, { ...detected, parts }, candidates)]).flatMap(
-      (part, at) => (at < parts.length ? partsOfSource(head, part, candidates) : part),
+  const parts = detected.parts ?? mainSourceIn(head, detected);
+  if (parts) {
+    const all = [...parts, ...otherSources(head, { ...detected, parts }, candidates)];
+    return withPlaces(all.map((part) => withStated(part, head, detected))).flatMap((part, at) =>
+      at < parts.length ? partsOfSource({ ...head, collector: detected.collector }, part, candidates) : part,
     );
+  }
   if (detected.format.isGeneric) return [];
   const finder = detected.dialect.headerFinder();
   // Lines with a level belong to the detected log. Testing for a level is quicker than finding a record's
   // start.
   const lines = detected.dialect.levelAt ? head.lines.filter((line) => !LEVEL.test(line)) : head.lines;
   const unrecognised = lines.filter((line) => !FRAME.test(line) && !startsRecord(finder, line));
-  const unprefixed = unrecognised.filter((line) => MAY_START_RECORD.test(line));
-  const otherLines =
-    unprefixed.length > 0
-      ? unprefixed
-      : unrecognised.filter((line) => MAY_START_RECORD_AFTER_PREFIX.test(line));
+  const unwrap = head.collector ?? detected.collector ?? wrapperOf(head.lines);
+  const otherLines = unrecognised.filter((line) => MAY_START_RECORD.test(unwrap?.(line).text ?? line));
   if (otherLines.length === 0) return [];
   const otherLogs = candidates
     .filter((format) => format !== detected.format && !format.isBinary)
@@ -76,15 +80,77 @@ export function withoutBlankLines(name: string, recognition: Recognised): LogPar
   return createPart(name, { ...recognition, dialect }, (line) => line === '' || line.trimStart() !== '');
 }
 
-/** Separates the program that wrote most of a syslog from the others. Undefined if there are none. */
-function mainProgramIn({ name, lines }: FileHead, detected: Recognised): LogPart[] | undefined {
-  const { sourceOf, dialect, format } = detected;
+/** Separates the only source with a logger's lines from the others. Undefined if there are none. */
+function mainSourceIn({ name, lines }: FileHead, detected: Recognised): LogPart[] | undefined {
   // A paste has its own reader.
-  if (!sourceOf || name === '') return undefined;
-  const main = readSyslogLine(lines.find((line) => startsRecord(dialect.headerFinder(), line)) ?? '');
-  if (!main) return undefined;
-  const isOwn = (line: string): boolean => (readSyslogLine(line) ?? main).tag === main.tag;
-  return lines.every(isOwn) ? undefined : [createPart(format.id, detected, isOwn)];
+  const wrapper = name === '' ? undefined : detected.collector;
+  const header = wrapper && lines.find((line) => startsRecord(detected.dialect.headerFinder(), line));
+  if (!wrapper || !header) return undefined;
+  const writerOf = (line: string): string | undefined => {
+    const { source, stated } = wrapper(line);
+    // A machine may be renamed.
+    return stated && (stated.isHostname ? stated.program : source);
+  };
+  const main = writerOf(header);
+  const isOwn = (line: string): boolean => (writerOf(line) ?? main) === main;
+  return lines.every(isOwn) ? undefined : [createPart(detected.format.id, detected, isOwn)];
+}
+
+/** Texts that show that a program uses ZooKeeper. */
+export const CLIENT_MARKS = [
+  'ClientCnxn',
+  'zookeeper.ZooKeeper',
+  'o.a.z.',
+  'CuratorFramework',
+  'ZooKeeperClient',
+  ':ZOO_',
+  'kazoo.client',
+];
+const isOfClient = (line: string): boolean => CLIENT_MARKS.some((mark) => line.includes(mark));
+
+/**
+ * Recognises a file that several programs share, none of them a server. `whole` reads all of its lines, if they have
+ * one layout. Undefined for any other file, and for a syslog without a client, which is the log of its host.
+ */
+export function asSharedFile(head: FileHead, whole: Recognised | undefined): Recognised | undefined {
+  const collector = outerWrapperOf(head.lines);
+  if (!collector) return undefined;
+  const isShared =
+    collector === syslogCollector
+      ? head.name !== '' && head.lines.some((line) => isOfClient(line) && hasOwnHeader(line))
+      : sourcesIn(head.lines, collector).length > 1;
+  const parts = isShared ? otherSources(head, { format: zookeeper, collector }, []) : [];
+  const first = parts[0]?.recognition;
+  if (!first) return undefined;
+  const dialects = parts.map(({ recognition }) => recognition.dialect);
+  const dialect =
+    collector === syslogCollector && whole
+      ? whole.dialect
+      : { ...combinedDialect(dialects), name: 'lines with dates' };
+  return { ...first, dialect, parts, collector };
+}
+
+/** Returns one unwrapped line of each source. */
+const sourcesIn = (lines: readonly string[], collector: LogCollector): UnwrappedLine[] =>
+  [...listsBy(lines.map(collector), ({ source }) => source)].flatMap(([source, [first]]) =>
+    first && (source !== '' || first.stated?.program) ? first : [],
+  );
+
+/** Returns what all lines of a file state. A syslog states no program, because others may follow. */
+export function statedIn({ lines }: FileHead, { format }: Recognised): Stated | undefined {
+  const wrapper = outerWrapperOf(lines);
+  if (!wrapper || (wrapper === syslogCollector && format.isGeneric)) return undefined;
+  return structuredClone(only(sourcesIn(lines, wrapper))?.stated);
+}
+
+/** Adds what a part's lines state. An unknown prefix is taken for a host, which a program or a file may follow. */
+function withStated(part: LogPart, { lines }: FileHead, { collector }: Recognised): LogPart {
+  if (!collector || part.name === genericLog.id) return part;
+  const line = lines.find((text) => part.isOwn(text) && collector(text).source !== '') ?? '';
+  const name = part.recognition.format.isGeneric
+    ? part.name.replace(/^\W+/, '').replace(/[ /]/, '//')
+    : part.name;
+  return { ...part, stated: structuredClone(collector(line).stated ?? statedBySource(name)) };
 }
 
 /** Names the sources that are a program on a host. A host's only log, or its only server log, has its name. */
@@ -105,7 +171,7 @@ function withPlaces(parts: readonly LogPart[]): LogPart[] {
   });
 }
 
-/** With more sources than this, they are read as one log. Each is read in a pass of its own. */
+/** With more sources than this, only ZooKeeper's clients are logs of their own. */
 const MAX_OTHER_SOURCES = { syslog: 8, other: 64 };
 
 /**
@@ -114,24 +180,29 @@ const MAX_OTHER_SOURCES = { syslog: 8, other: 64 };
  */
 function otherSources(
   { name, lines }: FileHead,
-  { parts = [], sourceOf, format }: Recognised,
+  { parts = [], collector, format }: Pick<Recognised, 'parts' | 'collector' | 'format'>,
   candidates: readonly LogFormat[],
 ): LogPart[] {
-  if (!sourceOf) return [];
+  if (!collector || format.isGeneric) return [];
   const others = [...candidates.filter((other) => other !== format && !other.isBinary), genericLog];
-  const recognise = (own: readonly string[], among = others): Recognised | undefined =>
-    among.map((candidate) => candidate.recognise({ name, lines: own })).find(isRecognised);
+  // A logger's own JSON is a layout.
+  const wrapper = outerWrapperOf(lines) ?? (lines[0]?.startsWith('{') ? undefined : collector);
+  const recognise = (own: readonly string[], among = others, unwrap?: LogCollector): Recognised | undefined =>
+    among.map((candidate) => candidate.recognise({ name, lines: own, collector: unwrap })).find(isRecognised);
   const unclaimed = lines.filter(isInNone(parts));
   const isSyslog = unclaimed.some(readSyslogLine);
-  const sources = [...listsBy(unclaimed, sourceOf)].filter(
+  const all = [...listsBy(unclaimed, (line) => collector(line).source)].filter(
     ([source, own]) => source !== '' && (!isSyslog || own.some(hasOwnHeader)),
   );
-  const areTooMany = sources.length > MAX_OTHER_SOURCES[isSyslog ? 'syslog' : 'other'];
-  const programs = (areTooMany ? [] : sources).flatMap(([source, own]): LogPart[] => {
-    const found = recognise(own);
+  const areTooMany = all.length > MAX_OTHER_SOURCES[isSyslog ? 'syslog' : 'other'];
+  const sources = areTooMany ? all.filter(([, own]) => own.some(isOfClient)) : all;
+  const programs = sources.slice(0, MAX_OTHER_SOURCES.other).flatMap(([source, own]): LogPart[] => {
+    const found = recognise(own, others, wrapper);
     if (!found) return [];
     const detected = found.format.isGeneric && hidesServer(own) ? { ...found, hidesServer: true } : found;
-    return [{ ...createPart(source, detected, sourceFilter(sourceOf, source)), isFromOwnServer: true }];
+    return [
+      { ...createPart(source, detected, sourceFilter(collector, source, lines)), isFromOwnServer: true },
+    ];
   });
   const rest = unclaimed.filter(isInNone(programs));
   // A single line is no log by itself, but has its date where the other lines do.
@@ -155,7 +226,7 @@ function hasOwnHeader(line: string): boolean {
 
 /** Splits one source into its logs. A server and its JVM may both write to the collected output. */
 function partsOfSource(head: FileHead, part: LogPart, candidates: readonly LogFormat[]): readonly LogPart[] {
-  const partHead = { name: head.name, lines: head.lines.filter(part.isOwn) };
+  const partHead = { name: head.name, collector: head.collector, lines: head.lines.filter(part.isOwn) };
   const innerParts = partsIn(partHead, part.recognition, candidates);
   if (innerParts.length === 0) return [part];
   return innerParts.map(({ name, recognition, isOwn }): LogPart => {
@@ -199,5 +270,3 @@ function withAnchorsFrom(dialect: Dialect, others: readonly Dialect[]): Dialect 
 
 /** Matches lines that may start a record: they begin with a digit or a bracket. */
 const MAY_START_RECORD = /^[[\d]/;
-/** Matches such lines after a collector's prefix. */
-const MAY_START_RECORD_AFTER_PREFIX = /^\S.{0,200}?[:|] {1,9}[[\d]/;

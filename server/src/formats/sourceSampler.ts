@@ -1,4 +1,5 @@
 import type { FileHead, LogFormat } from '../log/format.ts';
+import type { LogCollector } from '../log/wrapping.ts';
 import { formats } from './index.ts';
 import { firstMatching } from './layouts/learnCollector.ts';
 import { jsonStart, LEVEL, loggerTextStart } from './layouts/loggerTextStart.ts';
@@ -40,20 +41,20 @@ type SampleKind = keyof typeof MAX_LINES;
  * A source is, for example, a host or a container.
  */
 export class SourceSampler {
-  readonly #sourceOf: (line: string) => string;
+  readonly #collector: LogCollector;
   readonly #marks: readonly string[];
   readonly #sources = new Map<string, Record<SampleKind, number> & { readonly lines: string[] }>();
 
-  constructor(format: LogFormat | undefined, sourceOf: (line: string) => string) {
-    this.#sourceOf = sourceOf;
-    this.#marks = identifyingTexts(format);
+  constructor(collector: LogCollector, marks: readonly string[]) {
+    this.#collector = collector;
+    this.#marks = marks;
   }
 
   /** Keeps the lines that are still needed, and returns the sources that they name. */
   add(lines: readonly string[]): ReadonlySet<string> {
     const sourceNames = new Set<string>();
     for (const line of lines) {
-      const source = this.#sourceOf(line);
+      const { source } = this.#collector(line);
       if (source !== '') sourceNames.add(source);
       if (!this.#sources.has(source) && this.#sources.size < MAX_SOURCES)
         this.#sources.set(source, { marked: 0, withLevel: 0, other: 0, lines: [] });

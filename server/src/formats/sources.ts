@@ -14,11 +14,11 @@ export type SourceLog = Pick<LogPart, 'name' | 'recognition' | 'isOwn'>;
  */
 export function recogniseSources(
   logs: readonly SourceLog[],
-  sourceOf: Recognition['sourceOf'],
+  collector: Recognition['collector'],
 ): Recognition | undefined {
   const [first, ...others] = logs;
   if (!first) return undefined;
-  const recognition = { ...first.recognition, ...(sourceOf && { sourceOf }) };
+  const recognition = { ...first.recognition, ...(collector && { collector }) };
   if (first.name === '') return recognition;
   const parts = logs.map(({ name, recognition: partRecognition, isOwn }): LogPart => {
     const dialect = {

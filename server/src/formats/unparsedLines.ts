@@ -5,6 +5,7 @@ import { isServerLine } from './embeddedServer.ts';
 import { findField } from './layouts/json.ts';
 import { jsonValuesIn } from './layouts/jsonLine.ts';
 import { FRAME, loggerTextStart, STACK_TRACE } from './layouts/loggerTextStart.ts';
+import { outerWrapperOf } from './layouts/wrappers.ts';
 import { hasServerSign } from './zookeeper/serverSigns.ts';
 
 /** Whether a logger began a record on a line, in any layout. */
@@ -50,6 +51,7 @@ const MAX_REPAIRED_LINES = 200;
 /**
  * Whether a terminal wrapped the log of a server or a client. Hardly a line is longer, and many
  * records go on below with a word that would not have fitted. False for a short paste whose lines were joined again.
+ * `lines` must be neighbours in their file.
  */
 export function looksWrapped({ lines }: FileHead, { dialect, repaired, standIn }: Recognition): boolean {
   const isRepaired = (repaired ?? standIn) !== undefined && lines.length <= MAX_REPAIRED_LINES;
@@ -57,11 +59,13 @@ export function looksWrapped({ lines }: FileHead, { dialect, repaired, standIn }
   const lengths = new Int32Array(lines.map(({ length }) => length)).sort();
   const width = lengths[Math.floor(lengths.length * (1 - MAX_LONGER_SHARE))] ?? 0;
   if (width < WIDTHS.min || width > WIDTHS.max) return false;
+  const wrapper = outerWrapperOf(lines);
   const rests = new Set<string>();
   for (let at = 1; at < lines.length; at++) {
     const [above, rest] = [lines[at - 1] ?? '', lines[at] ?? ''];
     const room = width - above.length;
     if (room < 0 || room > MAX_ROOM || rest.search(/\s|$/) < Math.max(1, room)) continue;
+    if (wrapper && wrapper(rest).text !== rest) continue;
     if (!BEGINS_WITH_DATE.test(rest) && !STACK_TRACE.test(rest) && !isHeader(rest) && isHeader(above))
       rests.add(rest.replace(/\d\w*/g, '0'));
   }

@@ -26,8 +26,10 @@ export interface CollectedFile {
   readonly original?: string | undefined;
   /** Set for a server log with timestamps. */
   readonly activity?: Activity | undefined;
-  /** The host that every line of a syslog names. */
+  /** The host that its lines or its collector state. */
   readonly host?: string | undefined;
+  /** Set if a server on that host would have the same name, as in a pod. A syslog may know its machine by another. */
+  readonly isHostCertain?: boolean;
   readonly isFromClient?: boolean;
   readonly jvm?: JvmEvidence | undefined;
 }
@@ -126,6 +128,11 @@ export function ownHosts({ ownFacts }: Group): Set<string> {
   }
   return hosts;
 }
+
+/** Returns the hosts that collectors state for a group's logs. */
+export const statedHostsOf = ({ logs }: Group): string[] => [
+  ...new Set(logs.flatMap(({ host }) => host || [])),
+];
 
 /** Adds a group's files and facts to another. */
 export function addGroup(into: Group, { logs, otherFiles }: Group): void {

@@ -1,3 +1,5 @@
+import type { Stated } from '../log/wrapping.ts';
+
 /** A folder or archive whose name may be that of a host or a program. */
 export interface Folder {
   readonly path: string;
@@ -19,6 +21,7 @@ export interface PlacedLog {
   readonly server: string | undefined;
   /** The host on all of its lines. */
   readonly statedHost: string | undefined;
+  readonly stated?: Stated | undefined;
 }
 
 /** Whether a name looks like one of a series: `db1`, `pg-a`, `web-02.example.com`, but not `kafka-3.7`. */

@@ -15,6 +15,8 @@ export interface Origin {
   readonly statedHost?: string;
   /** Absent for a log of the whole host, such as a syslog. */
   readonly program?: string;
+  /** Set if a collector states the host, so that no folder names the log. */
+  readonly isStated?: true;
   /** Set for a syslog whose lines name several hosts. */
   readonly isCentral?: true;
   /** Set if all logs have this host, whose name may then be only that of the collection. */
@@ -23,7 +25,7 @@ export interface Origin {
 
 /** Returns the id of an origin: `db1 postgresql`, or `postgresql` if there is no other host. */
 export const originId = ({ host, program, isOnlyHost }: Origin): string =>
-  isOnlyHost ? (program ?? host) : [host, program].filter(Boolean).join(' ');
+  isOnlyHost || program === host ? (program ?? host) : [host, program].filter(Boolean).join(' ');
 
 /** Logs that all programs of a host write to. */
 const HOST_LOG = /^(?:syslog|messages|journal(?:ctl|d)?|auth|secure|kern(?:el)?|dmesg|daemon)$/i;
@@ -39,12 +41,14 @@ export const isGenericProgram = (name: string): boolean => ANY_PROGRAM.test(name
 
 /** Finds the host and program of each log. */
 export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log, Origin> {
+  const isStated = ({ stated }: Log): boolean => Boolean(stated?.host) && !stated?.isHostname;
   const logs = all.map((log) => ({
     ...log,
     original: log,
     folders: log.folders.filter(({ name }) => !COLLECTION.test(name) || /^\d{1,3}$/.test(name)),
   }));
   const folders = findHostFolders(logs, ({ isServerLog, stem }) => isServerLog || HOST_LOG.test(stem));
+  for (const log of logs) if (isStated(log)) folders.delete(log);
   const commonDepth = countCommonFolders(logs);
   const hosts = nameHostFolders(folders);
   const hostInName = hostsInNames(logs, [...hosts.values()]);
@@ -53,6 +57,7 @@ export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log
   );
   return new Map(
     logs.map((log) => {
+      if (isStated(log)) return [log.original, { ...statedOrigin(log), isStated: true }];
       const folder = folders.get(log);
       const ofFolder = folder && hosts.get(folder.path);
       // In a host's own folder, a log may be named after the peer that it is about.
@@ -66,11 +71,24 @@ export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log
       const isAboveProgram = above && serverFolders.size > 0 && !serverFolders.has(above.path);
       // A broker that was called `zk1 server` would read like the ZooKeeper server.
       const fallback = isAboveProgram ? above.name : stem && log.fileName;
+      if (log.stated?.program) return [log.original, { host: host ?? '', program: log.stated.program }];
       const program = below?.name ?? (isGenericProgram(stem) ? fallback : stem);
       const isOfHost = HOST_LOG.test(program) || HOST_LOG.test(stem) || program === '';
       return [log.original, { host: host ?? '', ...(!isOfHost && { program }) }];
     }),
   );
+}
+
+/** A container outside a pod is both host and program. A path on the host suggests the program. */
+function statedOrigin({ stated = {}, server, folders, stem, fileName }: PlacedLog): Origin {
+  const host = server ?? stated.host ?? '';
+  if (stated.file === undefined || stated.program) return { host, program: stated.program ?? host };
+  const names = folders.map(({ name }) => name).filter((name) => `/${stated.file}`.includes(`/${name}/`));
+  const program =
+    names.findLast((name) => stem.startsWith(name)) ??
+    names.at(-1) ??
+    (isGenericProgram(stem) ? fileName : stem);
+  return HOST_LOG.test(stem) ? { host } : { host, program };
 }
 
 /** Names each host's folder after its server, its lines or itself. Leaves out folders of several hosts. */

@@ -1,6 +1,7 @@
 import { only } from '../log/listsBy.ts';
 import { type CollectedFile, type Group, type Reason, valuesOf } from './groups.ts';
-import type { ServerLookup } from './serverLookup.ts';
+import { isNumbered } from './hostFolders.ts';
+import { type ServerLookup, shortHost } from './serverLookup.ts';
 
 /** The server of a file, and why. */
 export interface Decision {
@@ -17,12 +18,22 @@ export function ownerOf(file: CollectedFile, servers: ServerLookup): Decision {
   // A server log gets here only if it did not fit the other server logs in its folder.
   if (file.kind === 'server-log') return { owner: undefined, reason };
   for (const [owner, by, value] of cluesOf(file, servers)) {
-    if (owner === undefined) continue;
+    if (owner === undefined || isOnOtherHost(file, owner, by)) continue;
     const objection = typeof owner === 'object' && objectionTo(file, owner);
     if (!objection) return { owner, reason: { by, value } };
     reason = objection;
   }
   return { owner: undefined, reason };
+}
+
+/** Whether a guess gives a file to a server that is known to run on another host. */
+function isOnOtherHost({ host, folder }: CollectedFile, owner: Decision['owner'], by: Reason['by']): boolean {
+  if (!host || typeof owner !== 'object' || !['name', 'folder', 'same-file'].includes(by)) return false;
+  // A server in a container calls its host by another name than the syslog in its folder does.
+  const stated = owner.logs.flatMap((log) =>
+    log.isHostCertain && by === 'folder' && log.folder === folder ? [] : (log.host ?? []),
+  );
+  return stated.length > 0 && !stated.map(shortHost).includes(shortHost(host));
 }
 
 /** Says why a server's log rules out that a GC log is its own. Undefined if it does not. */
@@ -62,6 +73,7 @@ function* cluesOf(file: CollectedFile, servers: ServerLookup): Generator<Clue> {
       : owner;
   yield [host && mayBeInFolder(servers.onHost(host)), 'host', host];
   yield [mayBeInFolder(atAddress), 'address', addresses[0]];
+  if (file.isHostCertain) return;
   // In a host's own folder, a log may be named after the peer that it is about.
   if (file.kind === 'log' && servers.hasFolderPerHost(name)) yield [inFolder, 'folder'];
   const isApart = !inFolder && servers.isApart(file);
@@ -74,6 +86,9 @@ function* cluesOf(file: CollectedFile, servers: ServerLookup): Generator<Clue> {
   if (jvm?.match) yield [servers.find('file', jvm.match.path), jvm.match.by, jvm.match.value];
   if (file.kind === 'other' && !file.facts.some(({ serverId }) => serverId))
     yield [servers.below(folder), 'folder'];
+  // Data that was collected from the root of a host lies in folders of any name.
+  const root = /^.*[\\/](?=var[\\/]lib[\\/])/.exec(path ?? '')?.[0];
+  if (/version-2|myid$/.test(path ?? '') && !isNumbered(name ?? '')) yield [servers.below(root), 'folder'];
   if (isApart && name !== undefined && !file.isInProgramFolder)
     yield [servers.namedIn(name) ?? name, 'folder'];
 }

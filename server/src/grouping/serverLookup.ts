@@ -1,10 +1,10 @@
 import { addTo, only } from '../log/listsBy.ts';
-import { type CollectedFile, type Group, idOf, ownHosts, valuesOf } from './groups.ts';
+import { type CollectedFile, type Group, idOf, ownHosts, statedHostsOf, valuesOf } from './groups.ts';
 import { hasNumber, hostWords, seriesOf, withoutDomain } from './hostWords.ts';
 
 type Key = 'id' | 'name' | 'host' | 'word' | 'folder' | 'file';
 
-const shortHost = (host: string): string => withoutDomain(host).toLowerCase();
+export const shortHost = (host: string): string => withoutDomain(host).toLowerCase();
 
 /** Finds servers by what a file may say of its server. Each lookup succeeds only if exactly one fits. */
 export class ServerLookup {
@@ -34,11 +34,14 @@ export class ServerLookup {
     const id = idOf(group);
     const hosts = [
       ...valuesOf(group.ownFacts, 'host'),
+      ...statedHostsOf(group),
       ...ownHosts(group),
       ...(this.#configured.get(id ?? NaN) ?? []),
     ].map(shortHost);
     const logs = group.logs.filter(({ kind }) => kind === 'server-log');
-    const fileWords = [...new Set(logs.map(({ fileName }) => fileName))]
+    const fileWords = [
+      ...new Set(logs.flatMap(({ fileName }) => (/[\da-f]{64}/.test(fileName) ? [] : fileName))),
+    ]
       .flatMap(identifyingWords)
       .filter((word) => this.#hasNumberedFiles || !/^\d+$/.test(word));
     const hostNames = [...group.names, ...hosts].flatMap((name) => [

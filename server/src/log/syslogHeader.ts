@@ -32,6 +32,13 @@ const FACILITY = String.raw`(?:[<[]?(?:kern|user|mail|daemon|auth|authpriv|syslo
 const TRADITIONAL = new RegExp(
   String.raw`^(?:<\d{1,3}>)?(${DATE}) ${FACILITY}(${HOST}) ${FACILITY}([^\s[]{1,80})(?:\[(\d{1,10})\])?:(?: |$)`,
 );
+/** rsyslog's imfile sends a tag as it is configured, which is often without a colon. */
+const WITHOUT_COLON = new RegExp(
+  String.raw`^(?:<\d{1,3}>)?(${DATE}) (?!std(?:out|err) |\d{4}-)(${HOST}) ([a-zA-Z][\w./-]{0,79})(?: |$)`,
+);
+/** Such a header is only two words, so the start of a logger's line must confirm it. */
+const LOGGED_TEXT =
+  /^(?:\[?\d{4}-\d\d-\d\d[T ]\d\d:|#011|(?:Caused by: )?[a-z]{2,9}\.[\w.$]{1,200}(?:Exception|Error)\b)/;
 const STRUCTURED_DATA = String.raw`(?:\[[^\s\]]{1,64}(?: [^\s=\]]{1,64}="(?:[^"\\]|\\.){0,2000}"){0,64}\]){1,16}`;
 /** rsyslog keeps the space that followed the program's colon. */
 const RFC_5424 = new RegExp(
@@ -41,9 +48,11 @@ const RFC_5424 = new RegExp(
 const LEVEL =
   /^(?:trace|debug|info|notice|warn|warning|error|severe|critical|fatal|trc|dbg|inf|wrn|err|ftl)$/i;
 
+export const isLevelName = (word: string): boolean => LEVEL.test(word);
+
 let last: { readonly line: string; readonly parts?: SyslogLine | undefined } = { line: '' };
 
-/** Reads a line of a syslog in any form, or of `journalctl -o json`. Undefined for any other line. */
+/** Reads a line of a syslog in any form, also in the JSON of journalctl, rsyslog and syslog-ng. Undefined for any other line. */
 export function readSyslogLine(line: string): SyslogLine | undefined {
   // Each log in a shared file asks about the same line.
   if (line !== last.line) last = { line, parts: line.startsWith('{') ? readJson(line) : readText(line) };
@@ -53,14 +62,24 @@ export function readSyslogLine(line: string): SyslogLine | undefined {
 const withoutNil = (field = '-'): string => (field === '-' ? '' : field);
 
 function readText(line: string): SyslogLine | undefined {
-  const [header, date = '', host = '', tag, pid] = TRADITIONAL.exec(line) ?? RFC_5424.exec(line) ?? [];
+  const parts = partsOf(line, TRADITIONAL.exec(line) ?? RFC_5424.exec(line));
+  const bare = parts ? undefined : readWithoutColon(line);
+  return bare && LOGGED_TEXT.test(bare.text) && !LEVEL.test(bare.tag) ? bare : parts;
+}
+
+/** Reads a line whose tag has no colon, in a file that is known to be a syslog. */
+export const readWithoutColon = (line: string): SyslogLine | undefined =>
+  partsOf(line, WITHOUT_COLON.exec(line));
+
+function partsOf(line: string, match: RegExpExecArray | null): SyslogLine | undefined {
+  const [header, date = '', host = '', tag, pid] = match ?? [];
   if (header === undefined || LEVEL.test(host)) return undefined;
   const text = line.slice(header.length);
   return { date, host: withoutNil(host), tag: withoutNil(tag), pid: withoutNil(pid), text };
 }
 
 function readJson(line: string): SyslogLine | undefined {
-  if (!line.includes('"MESSAGE"')) return undefined;
+  if (!line.includes('"MESSAGE"') && !line.includes('"programname"')) return undefined;
   try {
     const json = JSON.parse(line) as Record<string, unknown>;
     return fromJournalFields((name) => {
@@ -89,13 +108,15 @@ export function syslogEntriesIn(text: string): SyslogLine[] {
   return entries.flatMap((entry) => readSyslogEntry(entry.split('\n')) ?? []);
 }
 
+/** Reads the fields by the journal's names, or else those of syslog-ng or rsyslog. */
 const fromJournalFields = (field: (name: string) => string | undefined): SyslogLine => ({
-  date: field('__REALTIME_TIMESTAMP') ?? '',
-  host: field('_HOSTNAME') ?? '',
-  tag: field('SYSLOG_IDENTIFIER') ?? field('_COMM') ?? '',
-  pid: field('_PID') ?? field('SYSLOG_PID') ?? '',
-  text: field('MESSAGE') ?? '',
-  priority: field('PRIORITY') ?? '',
+  date:
+    field('__REALTIME_TIMESTAMP') ?? field('ISODATE') ?? field('timereported') ?? field('@timestamp') ?? '',
+  host: field('_HOSTNAME') ?? field('HOST') ?? field('hostname') ?? field('host') ?? '',
+  tag: field('SYSLOG_IDENTIFIER') ?? field('_COMM') ?? field('PROGRAM') ?? field('programname') ?? '',
+  pid: withoutNil(field('_PID') ?? field('SYSLOG_PID') ?? field('PID') ?? field('procid')),
+  text: field('MESSAGE') ?? (field('msg') ?? field('message'))?.replace(/^ /, '') ?? '',
+  priority: field('PRIORITY') ?? field('syslogseverity') ?? '',
 });
 
 /** Restores the tabs before a text, which rsyslog writes as `#011`. */

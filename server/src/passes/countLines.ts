@@ -1,6 +1,7 @@
-import { CR, LF, SPACE, ZERO } from '../log/ascii.ts';
-import type { Dialect, HeaderFinder } from '../log/format.ts';
+import { LF, SPACE } from '../log/ascii.ts';
+import type { Dialect } from '../log/format.ts';
 import { NO_STAMP, type Stamp } from '../log/instant.ts';
+import { QuickStamps } from '../log/quickStamps.ts';
 import type { TableBuilder } from '../log/templates/table.ts';
 import { sectionOf } from '../reading/records/block.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
@@ -8,9 +9,6 @@ import { byteOrderMark } from '../reading/text/lines.ts';
 import { type TaskControl, Yielder } from '../reading/yielder.ts';
 
 const CHUNK_BYTES = 256 << 10;
-/** The time of a header is within this many bytes. */
-const MAX_HEADER_BYTES = 400;
-const TIME = /\d:\d\d:(?=\d\d)/;
 /** How many ways to find the message on a line are tried. */
 const MAX_LAYOUTS = 3;
 
@@ -83,7 +81,9 @@ export class LineCounter {
       const lineFeed = bytes.indexOf(LF, start);
       if (lineFeed < 0 && !isLast && start > 0) break;
       const end = lineFeed < 0 ? bytes.length : lineFeed;
-      const stamp = this.#isInLongLine ? NO_STAMP : this.#stamps.stampAt(bytes, start, end);
+      const stamp = this.#isInLongLine
+        ? NO_STAMP
+        : this.#stamps.stampAt(bytes, start + byteOrderMark(bytes, start, end), end);
       if (!Number.isNaN(stamp)) {
         if (recordStart >= 0) this.#add(bytes, recordStart, start, recordStamp, recordLine);
         recordStart = start;
@@ -137,57 +137,3 @@ function skipWords(bytes: Uint8Array, start: number, end: number, words: number)
     if (bytes[at] === SPACE && bytes[at + 1] !== SPACE) left--;
   return at;
 }
-
-/** Finds stamps with a header finder, except on a line that begins like the last one up to its seconds. */
-class QuickStamps {
-  readonly #finder: HeaderFinder;
-  #beforeSeconds: Uint8Array | undefined;
-  #minute = 0;
-
-  constructor(finder: HeaderFinder) {
-    this.#finder = finder;
-  }
-
-  stampAt(bytes: Buffer, lineStart: number, lineFeed: number): Stamp {
-    const known = this.#beforeSeconds;
-    if (known && startsWith(bytes, lineStart, known)) {
-      const stamp = this.#minute + millisecondsAt(bytes, lineStart + known.length);
-      if (!Number.isNaN(stamp)) return stamp as Stamp;
-    }
-    const start = lineStart + byteOrderMark(bytes, lineStart, lineFeed);
-    const end = lineFeed > start && bytes[lineFeed - 1] === CR ? lineFeed - 1 : lineFeed;
-    const stamp = this.#finder.stampAt(bytes, start, end);
-    const time =
-      Number.isFinite(stamp) &&
-      TIME.exec(bytes.toString('latin1', start, Math.min(end, start + MAX_HEADER_BYTES)));
-    if (time) {
-      const seconds = start + time.index + time[0].length;
-      this.#minute = stamp - millisecondsAt(bytes, seconds);
-      // Otherwise the stamp comes from another time on the line.
-      this.#beforeSeconds =
-        this.#minute % 60_000 === 0 ? new Uint8Array(bytes.subarray(start, seconds)) : undefined;
-    }
-    return stamp;
-  }
-}
-
-function startsWith(bytes: Uint8Array, start: number, prefix: Uint8Array): boolean {
-  for (let at = prefix.length - 1; at >= 0; at--) if (bytes[start + at] !== prefix[at]) return false;
-  return true;
-}
-
-function digitAt(bytes: Uint8Array, at: number): number {
-  const digit = (bytes[at] ?? 0) - ZERO;
-  return digit >= 0 && digit <= 9 ? digit : NaN;
-}
-
-/** Reads `ss`, with or without a fraction. NaN if there are no such digits. */
-function millisecondsAt(bytes: Uint8Array, start: number): number {
-  let ms = 10_000 * digitAt(bytes, start) + 1_000 * digitAt(bytes, start + 1);
-  if (!FRACTION_SEPARATORS.includes(bytes[start + 2] ?? 0)) return ms;
-  for (let at = start + 3, unit = 100; unit >= 1 && digitAt(bytes, at) >= 0; at++, unit /= 10)
-    ms += unit * digitAt(bytes, at);
-  return ms;
-}
-
-const FRACTION_SEPARATORS = [...Buffer.from('.,:')];

@@ -41,5 +41,7 @@ export async function dialectOf(
 async function dialectsIn(path: string, source: ByteSource, headBytes: Buffer): Promise<Dialect[]> {
   const { head, verdict } = await recogniseFile(basename(path), source, path, headBytes);
   const found = 'found' in verdict ? verdict.found : detectGenericLog(head);
-  return found ? [found.dialect, ...partsIn(head, found).map(({ recognition }) => recognition.dialect)] : [];
+  if (!found) return [];
+  const parts = partsIn(head, found).map(({ recognition }) => recognition.dialect);
+  return [parts.length > 0 ? { ...found.dialect, parts } : found.dialect, ...parts];
 }

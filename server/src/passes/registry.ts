@@ -1,4 +1,4 @@
-import { clientLines } from './clientLines.ts';
+import { clientLines, clientLinesOfParts } from './clientLines.ts';
 import { indexPass } from './indexLog.ts';
 import { warningTimes } from './warningTimes.ts';
 import type { Pass } from './pass.ts';
@@ -10,6 +10,7 @@ import { templateTable } from './templateTable.ts';
 
 const registered = {
   clientLines,
+  clientLinesOfParts,
   index: indexPass,
   warningTimes,
   scanLog,

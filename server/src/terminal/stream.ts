@@ -47,7 +47,7 @@ export async function openStream(path: string, args: Arguments): Promise<LogInpu
   const stream = new PeekableStream(path === STDIN_PATH ? process.stdin : createReadStream(path));
   let buffered = await stream.peek(HEAD_BYTES);
   const firstBytes = plainHead(buffered.subarray(0, HEAD_BYTES));
-  if (detect(headOf('', firstBytes, false))?.sourceOf)
+  if (detect(headOf('', firstBytes, false))?.collector)
     buffered = await stream.peek(MAX_BUFFERED_BYTES, PAUSE_MS);
   const text = bytesSource(plainHead(buffered));
   const { head, verdict } = await recogniseFile('', text);

@@ -12,6 +12,7 @@ import type { DatedLog } from './clocks/datedLogs.ts';
 import { withOwnerNames } from './ensembles/joinEnsembles.ts';
 import type { Ensemble } from './nodes/ensemble.ts';
 import { otherProgramsIn, rotationStem, writerStem } from './nodes/nodeNames.ts';
+import { filePathOf, statedAmong } from './nodes/stated.ts';
 import { isOnlyServerId, processName } from './processName.ts';
 
 export { withoutDomain };
@@ -38,16 +39,21 @@ export const originsIn = (snapshot: Snapshot, ensemble: Ensemble | undefined): R
   cachedOrigins(ensemble?.roster ?? snapshot, snapshot, ensemble);
 
 const cachedOrigins = cached((_key: object, snapshot: Snapshot, ensemble: Ensemble | undefined) => {
+  const statedOf = statedAmong(snapshot.logs);
   const placed = [...snapshot.logs, ...snapshot.otherLogs].map((log) => {
     const hosts = [...new Set(ensemble?.roster.statedHosts.get(log.uri)?.map(withoutDomain))];
+    // A host's archive may hold the syslog of others.
+    const stated = hosts.length > 1 ? undefined : statedOf(log);
+    const path = stated?.file === undefined ? filePathOf(log) : log.path;
     return {
       log,
-      folders: log.path === undefined ? [] : foldersOf(dirname(log.path)),
+      stated,
+      folders: path === undefined ? [] : foldersOf(dirname(path)),
       fileName: fileNameOf(log),
       stem: stemOf(log),
       isServerLog: log.dialect.catalogue !== undefined,
       server: ensemble && serverNameOf(log, ensemble),
-      statedHost: only(hosts),
+      statedHost: stated?.isHostname ? stated.host : only(hosts),
       isCentral: hosts.length > 1,
     };
   });
@@ -58,7 +64,7 @@ const cachedOrigins = cached((_key: object, snapshot: Snapshot, ensemble: Ensemb
       const { log, server, statedHost, isCentral } = entry;
       const found = origins.get(entry);
       const origin = found
-        ? { ...found, ...(isOnlyHost && { isOnlyHost }) }
+        ? { ...found, ...(isOnlyHost && !found.isStated && { isOnlyHost }) }
         : { host: server ?? statedHost ?? '' };
       if (isCentral) return [log.uri, { ...origin, isCentral }];
       if (isFromOtherProgram(log) && statedHost && isOnlyServerId(origin.host))
@@ -115,7 +121,17 @@ export function withOrigins(logs: readonly DatedLog[], snapshot: Snapshot): read
 }
 
 const fileNameOf = (log: LogFile): string =>
-  (isFromOtherProgram(log) ? writerStem : rotationStem)(withoutArchiveExtension(basename(log.path ?? '')));
+  (isFromOtherProgram(log) ? writerStem : rotationStem)(
+    withoutArchiveExtension(
+      basename(
+        log.stated?.file ??
+          (log.sharedFile && !log.dialect.catalogue
+            ? (log.stated?.program ?? log.stated?.host ?? log.sharedFile().path)
+            : log.path) ??
+          '',
+      ),
+    ),
+  );
 
 /** Returns a log's file name without its extensions and rotation suffix. */
 export const stemOf = (log: LogFile): string => fileNameOf(log).replace(/\.(?:log|out|txt|jsonl?)$/i, '');

@@ -9,7 +9,7 @@ import { PROGRAMS } from '../zookeeper/programs/index.ts';
 export function processName(origin: Origin): string {
   const { statedHost, program, isOnlyHost } = origin;
   const host = statedHost ?? origin.host;
-  if (!program) return host;
+  if (!program || program === host) return host;
   // A file's name is no program, and its folder need not be a host.
   if (/\.(?:log|out|txt)$/i.test(program)) return originId(origin);
   const spelled = program.toLowerCase();

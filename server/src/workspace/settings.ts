@@ -1,3 +1,4 @@
+import type { LogFile } from '../files/logFile.ts';
 import { canonicalZone } from '../log/zone.ts';
 
 /** The user's settings, parsed and with defaults applied. */
@@ -109,13 +110,37 @@ export function settingFor<Value>(
   return best;
 }
 
+type NamedFile = Pick<LogFile, 'uri' | 'path' | 'stated' | 'sharedFile'>;
+
+/**
+ * Finds the setting of a log. One in a shared file also has the setting of that file, and that of the path which its
+ * host has if it runs only one program. The rules are those of {@link settingFor}.
+ */
+export function settingOfLog<Value>(
+  settings: readonly NodeSetting<Value>[],
+  { uri, path = uri, stated, sharedFile }: NamedFile,
+  node: string | undefined,
+): NodeSetting<Value> | undefined {
+  const own = settingFor(settings, path, node);
+  const file = sharedFile?.();
+  if (!file || (own && !own.pattern.includes('*'))) return own;
+  const exact = settings.filter(({ pattern }) => !pattern.includes('*'));
+  const filePath = file.path ?? file.uri;
+  return (
+    settingFor(exact, `${filePath}!/${stated?.host}/zookeeper.log`, undefined) ??
+    settingFor(exact, filePath, undefined) ??
+    (own?.pattern === '*' ? undefined : own) ??
+    settingFor(settings, filePath, undefined)
+  );
+}
+
 /** Returns the server that the user assigned a file to. The editor names a file in an archive by its URI. */
 export const assignmentOf = (
-  { uri, path }: { readonly uri: string; readonly path: string | undefined },
+  file: NamedFile,
   name: string | undefined,
   { servers }: Settings,
 ): string | undefined =>
-  (servers.find(({ pattern }) => pattern === uri) ?? settingFor(servers, path ?? uri, name))?.value;
+  (servers.find(({ pattern }) => pattern === file.uri) ?? settingOfLog(servers, file, name))?.value;
 
 /** Spells a path with slashes, and without a leading `./` or `../`. Windows and macOS ignore letter case. */
 function comparable(path: string): string {

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { isRemainder } from '../../files/partAt.ts';
+import { fileOf, isRemainder } from '../../files/partAt.ts';
 import { readSyslogLine, syslogMessage } from '../../log/syslogHeader.ts';
 import { ATTACHMENT_FORMATS, type AttachmentKind } from '../../zookeeper/attachments.ts';
 import { type Attachment, modifiedAt, type RawLine } from '../../files/attachment.ts';
@@ -89,6 +89,7 @@ export const hasSystemLog = (server: Server, cluster: Cluster): boolean =>
 const sharedSyslogs = cached(({ otherLogs = [], ensemble }: Cluster): Attachment[] =>
   otherLogs
     .filter(({ log: { uri } }) => isRemainder(uri) && ensemble.roster.statedHosts.get(uri)?.length)
+    .filter(({ log }) => !ensemble.roster.attachments.some(({ uri }) => uri === fileOf(log.uri)))
     .map(({ log }) => ({
       kind: 'system-log',
       margin: '',

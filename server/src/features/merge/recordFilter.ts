@@ -6,6 +6,7 @@ import { anyOf, longestMatch, PatternError, TextMatcher } from '../../files/text
 import { findIncidents } from '../../incidents/incidents.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import { plainText } from '../../log/copiedText.ts';
+import type { Dialect } from '../../log/format.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
 import { FILTER_LEVELS, isSearch, type LogFilter, type TextPattern } from '../../protocol/merged.ts';
@@ -72,8 +73,8 @@ export class RecordFilter {
   readonly #parsedLogs = new Set<MergeSource>();
   readonly #pinned: ReadonlyMap<string, ReadonlySet<number>>;
   readonly #hide: TextMatcher | undefined;
-  readonly #isLike: (item: RecordLines) => boolean;
-  readonly #isUnlike: (item: RecordLines) => boolean;
+  readonly #isLike: (item: RecordLines, dialect: Dialect) => boolean;
+  readonly #isUnlike: (item: RecordLines, dialect: Dialect) => boolean;
   readonly #tracebacksOf = cached(() => new Tracebacks());
   readonly #counted: CountedRecords | undefined;
   readonly #options: LogFilter;
@@ -169,8 +170,8 @@ export class RecordFilter {
         weightOf(record.level) >= weightOf(level) &&
         (!isRoutine?.(record) || this.isPinned(log, record)) &&
         this.#counted?.has(log.log, record) !== false &&
-        this.#isLike({ record, lines }) &&
-        !this.#isUnlike({ record, lines }),
+        this.#isLike({ record, lines }, log.log.dialect) &&
+        !this.#isUnlike({ record, lines }, log.log.dialect),
     );
     const texts = (this.grep ?? this.#hide) ? candidates.map((item) => searchedText(log, item)) : [];
     const [matches, hidden] = [await this.grep?.test(texts), await this.#hide?.test(texts)];

@@ -1,14 +1,18 @@
 // Filters that an earlier release stored describe logs and their lines as that release read them.
 import { templateTest } from '../../facts/routine/template.ts';
+import { messageOfWholeLine, withoutExportedProgram } from '../../files/logFile.ts';
 import { fileOf, isRemainder } from '../../files/partAt.ts';
+import type { Dialect } from '../../log/format.ts';
 import { readSyslogEntry } from '../../log/syslogHeader.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 
 /** Builds the test for the records that have one of some templates. */
-export function storedTemplateTest(templates: readonly string[]): (item: RecordLines) => boolean {
+export function storedTemplateTest(
+  templates: readonly string[],
+): (item: RecordLines, dialect?: Dialect) => boolean {
   if (templates.length === 0) return () => false;
   const matches = templateTest(templates);
-  return (item) => {
+  return (item, dialect) => {
     const { record, lines } = item;
     const message = formerMessage(item);
     // The exception in a line of JSON used to be no part of its template.
@@ -16,10 +20,19 @@ export function storedTemplateTest(templates: readonly string[]): (item: RecordL
     return (
       matches(record) ||
       (message !== undefined && matches({ ...record, message })) ||
-      (hasOwnException && matches({ ...record, fields: {} }))
+      (hasOwnException && matches({ ...record, fields: {} })) ||
+      (dialect?.unwrap !== undefined &&
+        wrappedMessages(item).some(
+          (text) => matches({ ...record, message: text }) || matches({ message: text, fields: {} }),
+        ))
     );
   };
 }
+
+/** Lists the messages that a wrapped record had with its collector's prefix, and without its stack trace. */
+const wrappedMessages = ({ record, lines: [line = ''] }: RecordLines): string[] => [
+  ...new Set([record.message, ...[line, withoutExportedProgram(line)].map(messageOfWholeLine)]),
+];
 
 /** Returns a record's former message, if it differs: the journal's text alone, or the line without its date. */
 function formerMessage({ record, lines }: RecordLines): string | undefined {

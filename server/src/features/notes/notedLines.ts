@@ -1,7 +1,7 @@
 import { readLines, recordOnLine } from '../../files/blockCache.ts';
 import { dataFileNumber } from '../../files/captures/captureMembers.ts';
 import type { OpenTexts } from '../../files/catalogue.ts';
-import type { LogFile } from '../../files/logFile.ts';
+import { type LogFile, withoutExportedProgram } from '../../files/logFile.ts';
 import { readNotes } from '../../files/notes.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { plainText } from '../../log/copiedText.ts';
@@ -68,7 +68,12 @@ async function findQuote(entry: NoteEntry, logs: readonly DatedLog[]): Promise<N
     // An unreadable log is reported elsewhere.
     const line = await lineIn(dated.log, entry).catch(() => undefined);
     const record = line === undefined ? undefined : await recordOnLine(dated.log, line);
-    if (record && record.line === line)
+    // A line of a stack trace behind a collector's time may have been noted as a record.
+    if (
+      record &&
+      line !== undefined &&
+      (record.line === line || (dated.log.dialect.unwrap && line <= record.endLine))
+    )
       return { uri: dated.log.uri, line, instant: instantOf(record, dated) };
   }
   return undefined;
@@ -99,14 +104,16 @@ async function lineIn(log: LogFile, { line, quote: [first = ''] }: NoteEntry): P
   const text = quotable(first);
   const bytes = new TextEncoder().encode(text);
   const stamp = log.dialect.headerFinder(line).stampAt(bytes, 0, bytes.length);
-  if ((await quotableLines(log, line, line))[0] === text) return line;
+  const isQuoted = (other = ''): boolean =>
+    (other === text || withoutExportedProgram(other) === text) && log.isOwn?.(other) !== false;
+  if (isQuoted((await quotableLines(log, line, line))[0])) return line;
   const timeIndex = await log.timeIndex();
   for (const index of blocksWhere(timeIndex, (min, max) => min <= stamp && stamp <= max).slice(
     0,
     MAX_BLOCKS,
   )) {
     const [from = 0, end = 0] = timeIndex.lines.subarray(index, index + 2);
-    const found = (await quotableLines(log, from, end - 1)).indexOf(text);
+    const found = (await quotableLines(log, from, end - 1)).findIndex(isQuoted);
     if (found >= 0) return from + found;
   }
   return undefined;

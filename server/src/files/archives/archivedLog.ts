@@ -32,7 +32,7 @@ import { kindsOf } from '../binary/binaryKinds.ts';
 import { binaryLog } from '../binary/binaryLog.ts';
 import { isNote } from '../discover.ts';
 import { MAX_NOTES_BYTES, readAsNotes } from '../excerpts/notesLog.ts';
-import { isLog, type LogFile, type Unusable } from '../logFile.ts';
+import { isLog, type LogFile, type Unusable, withParts } from '../logFile.ts';
 import { logOf } from '../recogniseLog.ts';
 import type { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
@@ -147,6 +147,7 @@ export async function openArchivedLog(
       }),
     },
     ...(isOwn && { isOwn }),
+    stated: original.stated,
     ...(original.looksWrapped && { looksWrapped: true }),
     ...(convertedUri !== undefined && { convertedUri }),
   });
@@ -157,8 +158,10 @@ export async function openArchivedLog(
     const { problem } = cachedContent;
     if (problem !== undefined) return { ...log, reason: problem, looksLikeLog: true };
   }
-  if (!isLog(log)) return { ...log, ...(log.genericLog && { genericLog: asCompressed(log.genericLog) }) };
-  return { ...asCompressed(log), ...(log.parts && { parts: log.parts.map(asCompressed) }) };
+  const withItsParts = (file: LogFile): LogFile =>
+    withParts(asCompressed(file), file.parts?.map(asCompressed));
+  if (isLog(log)) return withItsParts(log);
+  return { ...log, ...(log.genericLog && { genericLog: withItsParts(log.genericLog) }) };
 }
 
 /**

@@ -1,6 +1,7 @@
 import type { Dialect, FileHead, LogFormat, Recognition } from '../../log/format.ts';
-import { type LogCollector, sourceFilter, sourceReader } from '../layouts/collector.ts';
+import type { LogCollector } from '../layouts/collector.ts';
 import { distinctNames } from '../layouts/index.ts';
+import { sourceFilter } from '../layouts/wrappers.ts';
 import { recogniseSources, type SourceLog } from '../sources.ts';
 import { withColoursAndClues } from './colours.ts';
 import { compactGcLine } from './compact.ts';
@@ -48,17 +49,16 @@ function recogniseCollected(collector: LogCollector, { name, lines }: FileHead):
   if (nonBlank.filter(({ source }) => sourceIds.includes(source)).length * 2 < nonBlank.length)
     return undefined;
   const names = sourceIds.length > 1 ? distinctNames(sourceIds) : [''];
-  const sourceOf = sourceReader(collector);
   return recogniseSources(
     sourceIds.flatMap((sourceId, index): SourceLog[] => {
       const sourceLines = unwrapped.filter(({ source }) => source === sourceId).map(({ text }) => text);
       const recognition = recogniseUnwrapped({ name, lines: sourceLines });
       if (!hasDialect(recognition)) return [];
       const dialect = withLogCollector(recognition.dialect, collector);
-      const isOwn = sourceFilter(sourceOf, sourceId);
+      const isOwn = sourceFilter(collector, sourceId, lines);
       return [{ name: names[index] ?? sourceId, recognition: { ...recognition, dialect }, isOwn }];
     }),
-    sourceIds.some(Boolean) ? sourceOf : undefined,
+    sourceIds.some(Boolean) ? collector : undefined,
   );
 }
 

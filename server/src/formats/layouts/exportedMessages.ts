@@ -1,10 +1,8 @@
-import type { FileHead } from '../../log/format.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { sourceOfProgram, splitSource } from './collector.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
 import { areLogLines, lineOfFields, findField } from './json.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
-import { LEVEL } from './loggerTextStart.ts';
 import { mixesServers, ServerAttribution } from './mixedServers.ts';
 import { byTime, type CollectedEvent, inWrittenOrder } from './splitTraces.ts';
 
@@ -141,18 +139,6 @@ function* linesOf(ordered: readonly SeparatedMessage[]): Generator<ExportedLine>
       if (textLine !== '') yield { text: `${sourcePrefix}${time}${textLine}\n`, line, index };
   }
 }
-
-/** The prefix that {@link linesOf} gives a line, if the export has several sources and their times. */
-const EXPORTED_PREFIX = /^([^\s|]{1,250}) \| \d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z? /;
-
-/** Reads the source from that prefix. Empty if the line has none. */
-export const exportedSourceOf = (line: string): string => EXPORTED_PREFIX.exec(line)?.[1] ?? '';
-
-/** Whether all lines have that prefix. A logger may write its level there. */
-export const isExportedLog = ({ lines }: FileHead): boolean =>
-  lines.length > 1 &&
-  lines.every((line) => line === '' || EXPORTED_PREFIX.test(line)) &&
-  !LEVEL.test(exportedSourceOf(lines[0] ?? ''));
 
 /** The source is undefined if it mixes several servers and the message does not identify one. */
 type SeparatedMessage = Omit<ExportedMessage, 'source'> & { readonly source: string | undefined };

@@ -3,11 +3,9 @@ import { isOffset } from '../../log/zone.ts';
 import {
   type LogCollector,
   hasContent,
-  sourceFilter,
   type UnwrappedLine,
   plainLine,
   sourceOfProgram,
-  sourceReader,
   splitSource,
 } from './collector.ts';
 import { withCollectorDates } from './collectorDates.ts';
@@ -17,6 +15,7 @@ import { firstMatching, learnCollector } from './learnCollector.ts';
 import { learnLayout } from './learnLayout.ts';
 import { dateStart, jsonStart, LEVEL, loggerTextStart } from './loggerTextStart.ts';
 import { offsetBetween, type LineNormaliser, createNormaliser, type UsualLevel } from './normalise.ts';
+import { isSourcePrefix, outerWrapperOf, sourceFilter } from './wrappers.ts';
 
 /** How many header lines are used to learn a layout. */
 const MAX_HEADERS = 40;
@@ -38,7 +37,7 @@ export interface Source {
 /** One way to read a file. Sources whose lines have no common layout are left out. */
 export interface Interpretation {
   readonly sources: readonly Source[];
-  readonly sourceOf: Recognition['sourceOf'];
+  readonly collector: Recognition['collector'];
 }
 
 /** A guess at a file's log collector (such as Docker or syslog) and at the layout of its header lines. */
@@ -106,13 +105,13 @@ function interpret(
     firstMatching(nonBlank, 2 * subset.length, isHeader).length < 2 * subset.length;
   const isShared = areMany(unattributed);
   // A few lines in a system log do not count as a separate log.
-  if (isShared && headersBySource.every(({ headers }) => headers.length < MIN_AMONG_OTHERS)) return undefined;
+  const areFew = isShared && headersBySource.every(({ headers }) => headers.length < MIN_AMONG_OTHERS);
+  if (areFew && !isSourcePrefix(outerWrapperOf(lines))) return undefined;
   // Many lines without a source mean that the text only quotes the log, or that another kind of record
   // encloses it.
   if (areMany(unattributed.filter(({ source }) => source === ''))) return undefined;
   const names = sourceIds.length > 1 || isShared ? distinctNames(sourceIds) : [];
   const needsWholeLines = guess.needsWholeLines ?? lines.some((line) => jsonStart(line) !== undefined);
-  const sourceOf = sourceReader(collector);
   const sources = headersBySource.flatMap(({ sourceId, headers }, index): Source[] => {
     const layout = layoutOf(headers.map(({ text }) => text));
     if (!layout) return [];
@@ -125,9 +124,9 @@ function interpret(
       .filter((_, line) => line >= from && unwrapped[line]?.source === sourceId)
       .slice(0, MAX_TEXTS);
     const texts = sourceLines.map((line) => normaliser.normalise(line).text);
-    return [{ name: names[index] ?? '', normaliser, texts, isOwn: sourceFilter(sourceOf, sourceId) }];
+    return [{ name: names[index] ?? '', normaliser, texts, isOwn: sourceFilter(collector, sourceId, lines) }];
   });
-  return { sources, sourceOf: sourceIds.some(Boolean) ? sourceOf : undefined };
+  return { sources, collector: sourceIds.some(Boolean) ? collector : undefined };
 }
 
 /**

@@ -1,7 +1,6 @@
 import { cachedByText } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import { readSyslogLine } from '../../log/syslogHeader.ts';
-import { type LogCollector, sourceOfProgram, splitSource, type UnwrappedLine } from './collector.ts';
+import { type LogCollector, sourceOfProgram, statedBySource, type UnwrappedLine } from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
 
@@ -14,7 +13,7 @@ const FIELD_NAMES = {
   level: /^(?:(?:log)?_?level|_?levelname|severity(?:[._]?text)?|lvl)$/i,
   className: /^_?(?:logger(?:_?name)?|category|class(?:_?name)?|(?:instrumentation_?)?scope[._]?name)$/i,
   thread: /^_?thread(?:[_.]?name)?$/i,
-  message: /^(?:(?:short_|@)?message|msg|log|text|line|body(?:\.stringvalue)?|textpayload|_raw)$/i,
+  message: /^(?:(?:short_|@)?message|msg|log|text|line|body(?:\.(?:stringvalue|text))?|textpayload|_raw)$/i,
   nanos: /^nanoofsecond$/i,
   pod: /^(?:(?:k8s|kube(?:rnetes)?)[_@])?pod(?:[_.@]?name)?$/i,
   container: /^(?:(?:k8s|kube(?:rnetes)?)[_@])?container(?:[_.@]?name)?$/i,
@@ -101,9 +100,7 @@ export function learnJsonCollector(lines: readonly string[]): LogCollector {
   return (line) => {
     const values = jsonValuesIn(line);
     const unwrapped = values && lineOfFields(values, wrapsLines);
-    if (!unwrapped) return { text: line, columnOf: (index) => index, source: '' };
-    const tag = readSyslogLine(line)?.tag;
-    return tag ? { ...unwrapped, source: `${splitSource(unwrapped.source).host} ${tag}`.trim() } : unwrapped;
+    return unwrapped ?? { text: line, columnOf: (index) => index, source: '' };
   };
 }
 
@@ -137,6 +134,7 @@ export function lineOfFields(
       text,
       columnOf: message.columnOf,
       source,
+      stated: statedBySource(source),
       ...(Number.isNaN(collectedAt) ? {} : { collectedAt }),
     };
   }
@@ -203,6 +201,7 @@ function assembleLine(source: string, parts: readonly JsonPart[]): UnwrappedLine
   return {
     text,
     source,
+    stated: statedBySource(source),
     columnOf(index) {
       const at = starts.findLastIndex((start) => start <= index);
       const part = parts[at];

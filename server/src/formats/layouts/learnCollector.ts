@@ -7,6 +7,7 @@ import { jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 import { learnPrefix, type Prefix } from './prefix.ts';
 import { syslogCollector } from './syslogCollector.ts';
+import { isSourcePrefix, outerWrapperOf } from './wrappers.ts';
 
 /** How many header lines are used to learn a prefix. */
 const MAX_HEADERS = 40;
@@ -22,12 +23,13 @@ export function learnCollector(
   lines: readonly string[],
   startOf = loggerTextStart,
 ): LogCollector | undefined {
-  let collector = plainLine;
-  let texts = lines.map((line) => plainLine(line).text);
+  const known = outerWrapperOf(lines);
+  let collector = isSourcePrefix(known) ? chainCollectors(plainLine, known) : plainLine;
+  let texts = lines.map((line) => collector(line).text);
   for (let count = 0; count < MAX_COLLECTORS; count++) {
     const headers = firstMatching(spreadOut(texts), MAX_HEADERS, (line) => startOf(line) !== undefined);
     const isJson =
-      headers.length > 0 && headers.filter((line) => jsonValuesIn(line)).length * 2 > headers.length;
+      headers.filter((line) => jsonValuesIn(line) && !readSyslogLine(line)?.tag).length * 2 > headers.length;
     // Records without a message are data, and wrap no log.
     if (isJson && !texts.some(hasMessageName)) break;
     const prefix = isJson
@@ -52,7 +54,7 @@ type KnownPrefix = Pick<Prefix, 'isOn' | 'strip' | 'opensCell'>;
 function syslogPrefix(headers: readonly string[], startOf: typeof loggerTextStart): KnownPrefix | undefined {
   const isOn = (line: string): boolean => readSyslogLine(line) !== undefined;
   const isWrapped = (line: string): boolean =>
-    isOn(line) && (startOf(line) ?? 0) >= syslogCollector(line).columnOf(0);
+    isOn(line) && (line.startsWith('{') || (startOf(line) ?? 0) >= syslogCollector(line).columnOf(0));
   return headers.filter(isWrapped).length * 2 > headers.length
     ? { isOn, strip: syslogCollector, opensCell: false }
     : undefined;

@@ -108,7 +108,7 @@ const HOUR_MINUTES = 60;
  * Returns the UTC offset of a line collected at `collectedAt`. It is the usual offset, unless the line proves
  * one that differs by an hour.
  */
-function offsetOfLine(
+export function offsetOfLine(
   wall: number,
   collectedAt: number | undefined,
   usual: number | undefined,

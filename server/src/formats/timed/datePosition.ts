@@ -2,6 +2,7 @@ import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import type { DayOrder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
+import type { LogCollector } from '../../log/wrapping.ts';
 import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
 import {
   type DateStyle,
@@ -20,6 +21,10 @@ export interface DatePosition {
   readonly isYearless: boolean;
   /** Set if the dates are epoch numbers, which may appear anywhere on a line. */
   readonly isEpoch?: true;
+  /** Set if the dates are in a collector's field, which may be anywhere too. */
+  readonly isInField?: true;
+  /** Present if a collector wrapped the lines. `own` finds the logger's date in an unwrapped line. */
+  readonly wrapping?: { readonly unwrap: LogCollector; readonly own: DatePosition | undefined };
   /** The UTC offset of the first date in minutes, if all dates have one. */
   readonly offset: number | undefined;
   /** The time zone after the first date, such as `PDT`, if all dates have one. */

@@ -76,12 +76,12 @@ const MAX_FEW_LINES = 30;
 function recogniseOtherLayout(head: FileHead): Recognition | undefined {
   if (!head.lines.some((line) => SERVER_LOG_HINT.test(line))) return undefined;
   if (head.lines.length > MAX_FEW_LINES && !hasServerSign(head.lines)) return undefined;
-  for (const { sources, sourceOf } of interpretationsOf(head, usualLevel)) {
+  for (const { sources, collector } of interpretationsOf(head, usualLevel)) {
     const logs = sources.flatMap(({ name, normaliser, texts, isOwn }): SourceLog[] => {
       const recognition = recogniseNormalised(texts, normaliser);
       return recognition ? [{ name, recognition, isOwn }] : [];
     });
-    const combined = recogniseSources(logs, sourceOf);
+    const combined = recogniseSources(logs, collector);
     if (combined) return { ...combined, isInferred: true };
   }
   return undefined;

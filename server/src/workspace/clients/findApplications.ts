@@ -2,6 +2,7 @@ import { basename, join } from 'node:path';
 import { withoutArchiveExtension } from '../../files/archives/bundleName.ts';
 import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
+import { fileOf } from '../../files/partAt.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
@@ -77,7 +78,11 @@ export async function findApplications(
       const owner = programLogs[0]?.log.path === undefined ? '' : folderOwnerOf(join(folder, stem));
       return {
         name:
-          owner && programs.length === 1 && !isOnServerHost ? owner : join(owner, stem).replace('\\', '/'),
+          programLogs[0]?.log.path === undefined && programLogs[0]?.log.stated?.host
+            ? programLogs[0].log.stated.host
+            : owner && programs.length === 1 && !isOnServerHost
+              ? owner
+              : join(owner, stem).replace('\\', '/'),
         parts: programLogs,
         gcLogs: isJvm ? (namedGcLogs.length > 0 ? namedGcLogs : unownedGcLogs) : [],
         isOnServerHost,
@@ -106,7 +111,9 @@ async function readClientLogs(
   const unread = all.filter(
     (log) => !isRead(log) && (log.size <= MAX_COMPRESSED_BYTES || log.compressed?.isUnpacked() !== false),
   );
-  const affordable = new Set(takeWithin(unread, MAX_TOTAL_BYTES, ({ size }) => size));
+  // The logs that share a file are searched together.
+  const files = [...listsBy(unread, ({ uri }) => fileOf(uri)).values()];
+  const affordable = new Set(takeWithin(files, MAX_TOTAL_BYTES, (parts) => parts.at(-1)?.size ?? 0).flat());
   const candidates = all.filter((log) => readAll || isRead(log) || affordable.has(log));
   const series = [...listsBy(candidates, (log) => `${folderOf(log)}\n${stemOf(log)}`).values()];
   const parts = (await mapConcurrently(series, CONCURRENCY, readRotated)).flat();

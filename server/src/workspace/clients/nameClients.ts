@@ -56,11 +56,12 @@ export function nameClients(
     const own = new Set(filesOf(process).map(({ uri }) => uri));
     const isAlone = byHost.get(origin.host)?.every(([uri]) => own.has(uri));
     // `broker-1/server.log` is `broker-1`.
-    const isNamedByFolder =
-      program !== tag &&
-      (name === origin.host
-        ? isGenericProgram(program) || isAlone
-        : isAlone && name.startsWith(`${origin.host}/`) && sources.length > 1);
+    const isNamedByFolder = origin.isStated
+      ? program === origin.host || (isGenericProgram(program) && isAlone)
+      : program !== tag &&
+        (name === origin.host
+          ? isGenericProgram(program) || isAlone
+          : isAlone && name.startsWith(`${origin.host}/`) && sources.length > 1);
     if (!isNamedByFolder && name === `${origin.host}/${program}` && isGenericProgram(program))
       return { host, names: [name, nameOf(log.uri)] };
     const ofProgram = {

@@ -13,7 +13,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../clocks/datedLogs.ts';
 import { rotationKey } from '../clocks/sampledStamps.ts';
 import type { DatedTable } from '../sessions/creatorRoles.ts';
-import { type Settings, settingFor } from '../settings.ts';
+import { type Settings, settingOfLog } from '../settings.ts';
 import { alignClient, type Alignment, inZone } from './alignClient.ts';
 import type { ClientLog, ClientNotice } from './clientLog.ts';
 import { type ClientEvent, type ClientSession, trackSessions } from './clientSessions.ts';
@@ -33,10 +33,8 @@ export async function readClient(
 ): Promise<ClientLog | undefined> {
   const allowedFor = ({ log, node }: DatedLog): Parameters<typeof alignClient>[2] => ({
     changeZone:
-      isFromOtherProgram(log) &&
-      log.dialect.timeBase === 'local' &&
-      !settingFor(settings.zones, log.path ?? log.uri, node),
-    correct: settings.correctsClocks && !settingFor(settings.offsets, log.path ?? log.uri, node),
+      isFromOtherProgram(log) && log.dialect.timeBase === 'local' && !settingOfLog(settings.zones, log, node),
+    correct: settings.correctsClocks && !settingOfLog(settings.offsets, log, node),
   });
   const logs = (await mapConcurrently(sources, 1, (source) => datedParts(source, byUri))).flatMap((parts) => {
     const newest = parts.at(-1);

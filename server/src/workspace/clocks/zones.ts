@@ -11,7 +11,7 @@ import { addTo, listsBy } from '../../log/listsBy.ts';
 import { systemZone } from '../../log/zone.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { isGeneric, nodeNames, rotationStem } from '../nodes/nodeNames.ts';
-import { type Settings, settingFor } from '../settings.ts';
+import { type Settings, settingOfLog } from '../settings.ts';
 import { checkBorrowedZones } from './checkZones.ts';
 import { HostZones } from './hostZones.ts';
 import { rotationKey } from './sampledStamps.ts';
@@ -73,7 +73,7 @@ function isBorrowed(log: LogFile, { zone, zoneSpan }: Clock): boolean {
 }
 
 function clockOf(log: LogFile, evidence: ZoneEvidence, node: string | undefined, settings: Settings): Clock {
-  const offsetMs = settingFor(settings.offsets, log.path ?? log.uri, node)?.value ?? 0;
+  const offsetMs = settingOfLog(settings.offsets, log, node)?.value ?? 0;
   const { brief, zoneSpan, isFromHost, ...zone } = zoneOf(log, evidence, node, settings);
   const clock = clockOfUnfolded(
     log,
@@ -108,7 +108,7 @@ function zoneOf(
       brief: t('from timestamps'),
     };
   }
-  const setting = settingFor(settings.zones, log.path ?? log.uri, node);
+  const setting = settingOfLog(settings.zones, log, node);
   if (setting) {
     const reason = t('set by you for "{0}"', setting.pattern);
     return { name: setting.value, reason, assumed: false, brief: t('set by you') };

@@ -1,8 +1,9 @@
 import { myidOn } from '../../files/serversInFile.ts';
+import { printedText } from '../../files/logFile.ts';
 import type { Span } from '../../log/instant.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 import { Yielder } from '../../reading/yielder.ts';
-import { type LineKey, printedText } from './lineKey.ts';
+import { type LineKey } from './lineKey.ts';
 import { type Block, type Extent, LogLines, type Position, type Property, timeIn } from './logLines.ts';
 
 /** Which records of one log are also in another. */

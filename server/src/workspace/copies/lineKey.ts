@@ -1,3 +1,4 @@
+import { printedText } from '../../files/logFile.ts';
 import { readSyslogLine, type SyslogLine } from '../../log/syslogHeader.ts';
 import { DAY_MS } from '../../protocol/units.ts';
 
@@ -17,23 +18,8 @@ export interface LineKey {
 const TIME = /(?:(\d{4})-(\d\d)-(\d\d)[T ])?(\d\d):(\d\d):(\d\d)/;
 /** A path or a line number from `grep`, or a container's name. */
 const PREFIX = /[:|] ?\[?$|[a-z]-(?:\d{1,10}-)?\[?$/;
-/** The time at which a container runtime received a line. */
-const RUNTIME_PREFIX =
-  /^(?:\S{1,200} {1,20}(?:\| )?)?[\d-]{10}T[\d:]{8}\.\d{4,9}(?:Z|[+-][\d:]{5}) (?:std(?:out|err) [FP] )?/;
-const DOCKER_JSON = /^\{"log":("(?:[^"\\]|\\.){0,20000}")/;
 /** In a collected text, a logger's own time begins before this column. */
 const MAX_TIME_COLUMN = 24;
-
-/** Returns the text that a program printed. */
-export function printedText(line: string): string {
-  const json = DOCKER_JSON.exec(line)?.[1];
-  try {
-    if (json) return (JSON.parse(json) as string).trimEnd();
-  } catch {
-    return line;
-  }
-  return readSyslogLine(line)?.text.trimEnd() ?? line.replace(RUNTIME_PREFIX, '');
-}
 
 /** Identifies a line whose dialect reads this stamp on it. */
 export function lineKeyOf(line: string, stamp: number): LineKey {

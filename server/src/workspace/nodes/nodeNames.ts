@@ -5,13 +5,14 @@ import type { LogFile } from '../../files/logFile.ts';
 import { otherProgramsIn } from '../../grouping/hostWords.ts';
 import { cachedByText, cachedByArguments } from '../../log/cached.ts';
 import { hostsOfProgramFolders } from './programFolders.ts';
+import { statedNames, type StatingFile } from './stated.ts';
 
 export { isGeneric, otherProgramsIn };
 
-type LocatedLog = Pick<LogFile, 'path' | 'dialect' | 'decoded'> & Partial<Pick<LogFile, 'recognition'>>;
+type LocatedLog = StatingFile & Pick<LogFile, 'dialect' | 'decoded'> & Partial<Pick<LogFile, 'recognition'>>;
 
 /**
- * Maps the path of each log to a server name from its folders: `node2` for `node2/log/zookeeper.log`. A
+ * Maps the path of each log to its stated host, or else a name from its folders: `node2` for `node2/log/zookeeper.log`. A
  * folder with the logs of several servers gives no name. A file in it is named after the host or suffix in
  * its file name, if it has one.
  */
@@ -20,8 +21,8 @@ export const nodeNames: (logs: readonly LocatedLog[]) => ReadonlyMap<string, str
 
 const foldersOf = cachedByArguments((logs: readonly LocatedLog[]) => {
   const folders = new Map<string, boolean>();
-  for (const { path, dialect } of logs) {
-    const folder = path && serverFolderOf(path);
+  for (const { path, dialect, stated } of logs) {
+    const folder = !stated && path && serverFolderOf(path);
     if (folder && !folders.get(folder)) folders.set(folder, dialect.catalogue !== undefined);
   }
   return { folders, hostFolders: hostsOfProgramFolders(folders) };
@@ -37,8 +38,19 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
   const names = new Map<string, string>();
   const suffixes = serverSuffixes(logs);
   const { folders, hostFolders } = foldersOf(logs);
-  for (const { path, decoded, dialect, recognition } of logs) {
-    if (path === undefined) continue;
+  const stated = statedNames(logs);
+  for (const log of logs) {
+    const { path, decoded, dialect, recognition } = log;
+    if (path === undefined || names.has(path)) continue;
+    // A GC log in a program's folder need not be that of the server on its host.
+    const folder = serverFolderOf(path);
+    const isOtherJvm =
+      dialect.hasPauses && !folders.get(folder) && !/zookeeper|zk/i.test(basename(folder) + basename(path));
+    const statedName = isOtherJvm && !log.stated ? undefined : stated.get(log);
+    if (statedName) {
+      names.set(path, statedName);
+      continue;
+    }
     const suffix = suffixOf(path);
     if (suffix !== undefined && suffixes.get(dirname(path))?.has(suffix)) {
       names.set(path, suffix);
@@ -50,12 +62,8 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
       continue;
     }
     if (isShared) continue;
-    const folder = serverFolderOf(path);
     // Another program's log is named after that program.
     const host = recognition?.format.isGeneric && !folders.get(folder) ? undefined : hostFolders.get(folder);
-    // A GC log in a program's folder need not be that of the server on its host.
-    const isOtherJvm =
-      dialect.hasPauses && !folders.get(folder) && !/zookeeper|zk/i.test(basename(folder) + basename(path));
     const owner = ownerOf(isOtherJvm ? folder : (host ?? folder));
     if (owner) names.set(path, owner);
   }

@@ -11,27 +11,23 @@ interface Climb {
   at: string;
 }
 
-/** A file with several programs' lines counts as a folder, with one folder in it for each program. */
-const SHARED_FILE = /(?:syslog|messages|journal|daemon)[^\\/]{0,40}!$/i;
 const MAX_DEPTH = 8;
 
 /**
  * Maps each folder that names a program to its host's folder: `kafka1` for `kafka1/kafka`. Its name repeats below
- * several hosts, or is the tag of the only server in a host's syslog. `folders` says which have server logs.
+ * several hosts. `folders` says which have server logs.
  */
 export function hostsOfProgramFolders(folders: ReadonlyMap<string, boolean>): Map<string, string> {
   const all: Climb[] = [...folders].map(([folder, hasServerLog]) => ({ folder, hasServerLog, at: folder }));
   const parentOf = ({ at }: Climb): string => serverFolderOf(at);
   for (let depth = 0; depth < MAX_DEPTH; depth++) {
     const servers = listsBy(
-      all.filter(({ hasServerLog, at }) => hasServerLog && !SHARED_FILE.test(at)),
+      all.filter(({ hasServerLog }) => hasServerLog),
       parentOf,
     );
     // `monday/alpha` beside `monday/beta` is a server that was collected twice.
     const isOnlyServer = (climb: Climb): boolean =>
-      !climb.hasServerLog ||
-      SHARED_FILE.test(climb.at) ||
-      (servers.get(parentOf(climb)) ?? []).every(({ at }) => at === climb.at);
+      !climb.hasServerLog || (servers.get(parentOf(climb)) ?? []).every(({ at }) => at === climb.at);
     const open = all.filter((climb) => !isNumbered(ownerOf(climb.at)) && isOnlyServer(climb));
     const rising = [...listsBy(open, ({ at }) => ownerOf(at))].flatMap(([name, same]) => {
       const parents = [...new Set(same.map(parentOf))];
@@ -39,15 +35,10 @@ export function hostsOfProgramFolders(folders: ReadonlyMap<string, boolean>): Ma
         same.some(({ hasServerLog }) => hasServerLog) ||
         otherProgramsIn(name).length > 0 ||
         parents.every((parent) => isNumbered(ownerOf(parent)));
-      return parents.length > 1 && isProgram ? same : same.filter(({ at }) => isInHostSyslog(at));
+      return parents.length > 1 && isProgram ? same : [];
     });
     if (rising.length === 0) break;
     for (const climb of rising) climb.at = parentOf(climb);
   }
   return new Map(all.flatMap(({ folder, at }) => (at === folder ? [] : [[folder, at]])));
-}
-
-function isInHostSyslog(folder: string): boolean {
-  const file = [folder, serverFolderOf(folder)].find((path) => SHARED_FILE.test(path));
-  return file !== undefined && isNumbered(ownerOf(serverFolderOf(file)));
 }

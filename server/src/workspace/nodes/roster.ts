@@ -23,6 +23,7 @@ import { nodeNames, otherProgramsIn, programNames, rotationStem } from './nodeNa
 import { howToAssign, reasonText } from './ownerTexts.ts';
 import { quorumAddressesInSockets } from './quorumSockets.ts';
 import { nodeOf, type RosterNode, FactIndex } from './rosterNode.ts';
+import { filePathOf, statedAmong, type StatingFile } from './stated.ts';
 import { syslogHostsOf } from './syslogHost.ts';
 
 export type { RosterNode };
@@ -144,7 +145,7 @@ export async function rosterOf(
     return myid && writersOf(facts).length === 0 ? [...facts, myid] : facts;
   };
   const attachments = nonLogFiles.flatMap(({ attachment }) => attachment ?? []);
-  const others = new Map<string, { uri: string; path: string | undefined; facts?: readonly LocatedFact[] }>(
+  const others = new Map<string, StatingFile & { uri: string; facts?: readonly LocatedFact[] }>(
     [
       ...otherLogs,
       ...attachments.filter((file) => !file.fitsSeveral),
@@ -158,27 +159,37 @@ export async function rosterOf(
       async (log) => [log.uri, (await syslogHostsOf(log)).filter((host) => HOST_NAME.test(host))] as const,
     ),
   );
+  const statedOf = statedAmong(all);
   const stems = adoptedStems(all, copies);
   const collected: GroupingInput = [
     ...logs.map((log): CollectedFile => ({
       ...placeOf(log, names.get(log.path ?? ''), settings),
       stem: stems.get(log.uri) ?? stemOf(log),
+      ...(log.stated?.isHostname && { folder: join(serverFolderOf(filePathOf(log) ?? sep), sep) }),
       hasAdoptedStem: stems.has(log.uri) && stems.get(log.uri) !== stemOf(log),
       kind: log.dialect.catalogue ? 'server-log' : 'log',
       isInProgramFolder:
         programs.has(names.get(log.path ?? '')) ||
         (isOtherJvm(log) && otherProgramsIn(names.get(log.path ?? '') ?? '').length > 0),
+      host: log.dialect.catalogue && statedOf(log)?.host,
+      isHostCertain: log.dialect.catalogue !== undefined && !log.stated?.isHostname,
       original: copies.get(log.uri)?.original,
       activity: activityIn(log, factsByLog),
       facts: factsOf(log),
     })),
-    ...[...others.values()].map((file): CollectedFile => ({
-      ...placeOf(file, folderOwnerOf(file.path ?? sep) || undefined, settings),
-      kind: 'other',
-      host: only(hosts.get(file.uri)),
-      isFromClient: clientUris.has(file.uri),
-      facts: file.facts ?? [],
-    })),
+    ...[...others.values()].map((file): CollectedFile => {
+      const [stated, path] = [statedOf(file), filePathOf(file)];
+      const onLines = hosts.get(file.uri) ?? [];
+      return {
+        ...placeOf({ ...file, path }, folderOwnerOf(path ?? sep) || undefined, settings),
+        assignedTo: assignmentOf(file, folderOwnerOf(file.path ?? sep) || undefined, settings),
+        kind: 'other',
+        host: onLines.length > 0 ? only(onLines) : stated?.host,
+        isHostCertain: onLines.length === 0 && stated?.host !== undefined,
+        isFromClient: clientUris.has(file.uri),
+        facts: file.facts ?? [],
+      };
+    }),
   ];
   const grouped = async (input: GroupingInput): Promise<GroupingResult> => {
     await yielder.yieldIfDue();

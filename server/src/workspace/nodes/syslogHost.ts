@@ -14,6 +14,8 @@ export const syslogHostOf = async (log: LogFile): Promise<string | undefined> =>
 
 /** Lists the hosts that the lines at both ends of a syslog name. Never rejects. */
 export async function syslogHostsOf(log: LogFile): Promise<readonly string[]> {
+  if (log.stated?.isHostname) return [log.stated.host || []].flat();
+  if (log.stated) return [];
   const isCostly = log.size > MAX_EXTRACTED_BYTES && log.compressed?.isUnpacked() === false;
   return isCostly ? [] : readHosts(log).catch(() => []);
 }

@@ -1,0 +1,53 @@
+/** Who wrote a log, as its collector states it. All names are untrusted text. */
+export interface Stated {
+  /** A machine, a pod, or a container outside a pod. A pod's node is not its host. */
+  readonly host?: string | undefined;
+  /** A pod's container, a service, or the tag in a syslog. */
+  readonly program?: string | undefined;
+  /** The log's path on that host, with slashes. */
+  readonly file?: string | undefined;
+  /** Set if `host` is what a machine calls itself. Clones share that, and the user's folder may have another name. */
+  readonly isHostname?: boolean;
+}
+
+/** A line with the log collector's wrapping removed. */
+export interface UnwrappedLine {
+  /** The text as the logger wrote it. It has several lines if the collector joined them. */
+  readonly text: string;
+  /** Maps an index in {@link text}, up to its length, to a column of the line in the file. */
+  readonly columnOf: (index: number) => number;
+  /** Tells the logs in one file apart: `zoo2_1`. Empty if unknown. Stored URIs are made from it. */
+  readonly source: string;
+  readonly stated?: Stated | undefined;
+  /** The true time at which the collector received the line, in ms, if it wrote one. */
+  readonly collectedAt?: number | undefined;
+}
+
+/** Removes what a log collector, such as Docker, syslog or `grep -H`, added to a line. */
+export type LogCollector = (line: string) => UnwrappedLine;
+
+/** The text before every line of one source. Comparing its bytes is much quicker than unwrapping a line. */
+export class SourcePrefix {
+  readonly #bytes: Uint8Array;
+  /** Where the name of the source ends. Compose pads it to the longest name so far. */
+  readonly #nameEnd: number;
+
+  constructor(line: string, { source, columnOf }: UnwrappedLine) {
+    this.#bytes = new TextEncoder().encode(line.slice(0, columnOf(0)).padEnd(source.length + 1));
+    this.#nameEnd = line.indexOf(source) + source.length;
+  }
+
+  /** Whether the line at `start` is from this source. Undefined if only unwrapping it can tell. */
+  isAt(bytes: Uint8Array, start: number): boolean | undefined {
+    const own = this.#bytes;
+    for (let at = this.#nameEnd - 1; at >= 0; at--)
+      if (bytes[start + at] !== own[at]) return isPlain(bytes[start]) && isPlain(own[0]) ? false : undefined;
+    for (let at = this.#nameEnd; at < own.length; at++)
+      if (bytes[start + at] !== own[at]) return isDigit(bytes[start + this.#nameEnd]) ? false : undefined;
+    return true;
+  }
+}
+
+/** False for the start of a colour code or a byte order mark. */
+const isPlain = (byte = 0): boolean => byte >= 0x20 && byte < 0x80;
+const isDigit = (byte = 0): boolean => byte >= 0x30 && byte <= 0x39;
