@@ -13,6 +13,7 @@ import { tableOf } from './figures.mjs';
 import { parseSize, weeksFolder } from './folders.mjs';
 import { layouts } from './layouts.mjs';
 import { many } from './manyLogs.mjs';
+import { pods } from './pods.mjs';
 import { raw } from './rawTcpmon.mjs';
 import { references } from './references.mjs';
 import { requestParts } from './requests.mjs';
@@ -48,6 +49,7 @@ const PARTS = {
   backups,
   recurrence,
   brokers,
+  pods,
   'client-floods': clientFloods,
   copies,
   incidents: firstIncidents,

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { Stated } from '../log/wrapping.ts';
 import { ATTACHMENT_FORMATS, type AttachmentType, recogniseAttachment } from '../zookeeper/attachments.ts';
 import { specificRefusalOf, hasUnreadDates, refusalOf, whyUndated } from '../formats/detect.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
@@ -16,6 +17,9 @@ export interface Attachment extends AttachmentType {
   readonly path: string | undefined;
   /** Set if its path names a server that several ensembles have, and nothing tells which one is meant. */
   readonly fitsSeveral?: true;
+  readonly stated?: Stated | undefined;
+  /** Present if a collector wrapped its lines. Returns '' for a line of another container. */
+  readonly textOf?: (line: string) => string;
   readonly read: <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Result>;
 }
 
@@ -35,6 +39,7 @@ export function describeForeign(
   head: FileHead,
   refusals: readonly Recognition[],
   isDated: boolean,
+  wrappedOutput?: Attachment,
 ): {
   readonly reason: string;
   readonly looksLikeLog?: boolean;
@@ -44,7 +49,7 @@ export function describeForeign(
 } {
   const { name, lines } = head;
   const isPartialMatch = refusals.some((refusal) => refusal.isPartialMatch);
-  const type = recogniseAttachment(name, lines);
+  const type = wrappedOutput ?? recogniseAttachment(name, lines);
   // A server log in an unknown layout must still be reported as not read.
   if (type && !(type.kind === 'output' && isPartialMatch)) {
     const use = t('{0}, used only as evidence for incidents', ATTACHMENT_FORMATS[type.kind].title());
@@ -54,7 +59,7 @@ export function describeForeign(
     return {
       reason: obstacle === undefined ? use : t('{0}: {1}', use, obstacle),
       looksLikeLog: obstacle !== undefined,
-      attachment: { ...file, ...type, name, path },
+      attachment: { ...file, name, path, ...type },
     };
   }
   const { reason, isLog } = refusalOf(head, refusals, isDated);

@@ -29,12 +29,18 @@ type NumberedLine = Pick<RawLine, 'line' | 'text'>;
  * Reads the lines of an attachment that its format needs, without colour codes or margins. Rejects with an
  * I/O error.
  */
-export function linesOfAttachment({ uri, kind, margin, read }: Attachment): Promise<AttachmentLines> {
+export function linesOfAttachment({
+  uri,
+  kind,
+  margin,
+  read,
+  textOf = String,
+}: Attachment): Promise<AttachmentLines> {
   const format = ATTACHMENT_FORMATS[kind];
   const toRawLine = ({ line, text }: NumberedLine): RawLine => ({
     uri,
     line,
-    text: withoutMargin(plainText(text.slice(0, MAX_LINE_LENGTH)), margin).trimEnd(),
+    text: withoutMargin(plainText(textOf(text.slice(0, MAX_LINE_LENGTH))), margin).trimEnd(),
   });
   return read(async (source) => {
     const isLarge = source.size > MAX_BYTES;

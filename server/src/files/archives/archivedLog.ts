@@ -148,6 +148,7 @@ export async function openArchivedLog(
     },
     ...(isOwn && { isOwn }),
     stated: original.stated,
+    outputs: original.outputs,
     ...(original.looksWrapped && { looksWrapped: true }),
     ...(convertedUri !== undefined && { convertedUri }),
   });

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
+import { withoutDomain } from '../../grouping/hostWords.ts';
 import { type Clock, localClock, type TimeDoubt, type ZoneSource } from '../../log/clock.ts';
 import { foldsBetween } from '../../log/folds.ts';
 import { type Span, type Stamp, stamp } from '../../log/instant.ts';
@@ -10,6 +11,7 @@ import { offsetMinutes } from '../../log/zone.ts';
 import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
+import { syslogHostOf } from '../nodes/syslogHost.ts';
 import type { LogWithClock } from '../rotation/rotationParts.ts';
 import type { Settings } from '../settings.ts';
 import { abbreviationDoubt, withAbbreviatedZone } from './abbreviatedZone.ts';
@@ -69,12 +71,34 @@ export async function dateOtherLogs(
   const references =
     serverSpans.length > 0 ? serverSpans : await firstStart(withClocks([...logs, ...ordered]));
   const referenceTime = references[0]?.to ?? 0;
-  const fallbackZone = usualZone(logs, clocks);
+  const names = nodeNames(all);
+  const nameOf = ({ path = '' }: LogFile): string | undefined => names.get(path);
+  const serversByHost = listsBy(
+    serverLogs.filter(
+      ({ log, clock }) => nameOf(log) && !clock.zone.assumed && log.dialect.timeBase === 'local',
+    ),
+    ({ log }) => nameOf(log),
+  );
+  const statedHosts = new Map(
+    await mapConcurrently(
+      serversByHost.size > 0 ? localLogs.filter(({ dialect }) => dialect.isYearless) : [],
+      CONCURRENCY,
+      async (log) => [log.uri, withoutDomain((await syslogHostOf(log)) ?? '')] as const,
+    ),
+  );
+  const siteZone = usualZone(logs, clocks);
+  const fallbackOf = (log: LogFile): ZoneSource | undefined => {
+    const [server] = serversByHost.get(statedHosts.get(log.uri)) ?? serversByHost.get(nameOf(log)) ?? [];
+    if (!server || server.clock.zone.name === siteZone?.name) return siteZone;
+    const reason = t('assumed, because {0} uses it', nameOf(server.log) ?? '');
+    return { name: server.clock.zone.name, reason, assumed: true };
+  };
   const orFallback = ({ log, clock }: LogWithClock): LogWithClock => {
     const keepsZone =
       !clock.zone.assumed ||
       clock.isFromHost ||
       (log.dialect.zoneAbbreviation !== undefined && clock.zoneSpan !== undefined);
+    const fallbackZone = fallbackOf(log);
     const assumed = fallbackZone && !keepsZone ? localClock(fallbackZone, clock.offsetMs) : clock;
     return withAbbreviatedZone({ log, clock: assumed }, referenceTime);
   };
@@ -101,7 +125,6 @@ export async function dateOtherLogs(
     for (const part of parts)
       dated.set(part.log.uri, await toDated({ ...part, clock: withDoubt(part.clock, doubt) }, references));
   }
-  const names = nodeNames(all);
   return [...dated.values()].map(({ log, clock }) => {
     const ambiguities = [
       settled.get(log.uri)?.doubt,

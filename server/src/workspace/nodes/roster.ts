@@ -144,7 +144,10 @@ export async function rosterOf(
     const myid = fromNeighbours?.myid;
     return myid && writersOf(facts).length === 0 ? [...facts, myid] : facts;
   };
-  const attachments = nonLogFiles.flatMap(({ attachment }) => attachment ?? []);
+  const attachments = [
+    ...nonLogFiles.flatMap(({ attachment }) => attachment ?? []),
+    ...new Set(all.flatMap(({ outputs = [] }) => outputs)),
+  ];
   const others = new Map<string, StatingFile & { uri: string; facts?: readonly LocatedFact[] }>(
     [
       ...otherLogs,
