@@ -3,6 +3,7 @@ import type { BundleView } from './bundles/bundles.ts';
 import type { Correlations } from './correlation/correlations.ts';
 import type { ServerProcess } from './connection/languageClient.ts';
 import type { LargeLogs } from './detection/largeLogs.ts';
+import type { PromptFiles } from './documents/promptFiles.ts';
 import type { Slices } from './documents/slices.ts';
 import type { AllLogs } from './views/allLogs/view.ts';
 import type { CompactView } from './views/compact/view.ts';
@@ -27,6 +28,7 @@ export interface Services {
   readonly follow: Follow;
   readonly allLogs: AllLogs;
   readonly notes: NotedLines;
+  readonly prompts: PromptFiles;
   readonly page: IncidentPage;
   /** The extension's folder with the webview pages and sample archives. */
   readonly dist: Uri;

@@ -11,6 +11,7 @@ async function handOver(editor: Partial<ChatHost> = {}, prompt = PROMPT) {
   const place = await toChatOrClipboard(prompt, {
     uriScheme: 'vscode',
     isChatDisabled: false,
+    isPromptActive: () => true,
     runCommand: (_command, argument) => Promise.resolve(opened.push(argument as { query: string })),
     chatInputs: () => opened.map(({ query }) => query),
     copy: (text) => Promise.resolve(void copied.push(text)),
@@ -34,8 +35,8 @@ describe('the prompt for an assistant', () => {
     assert.equal((await handOver({ chatInputs })).place, 'chat');
   });
 
-  it('is only copied if the chat is switched off, or is that of another editor', async () => {
-    for (const editor of [{ isChatDisabled: true }, { uriScheme: 'cursor' }])
+  it('is only copied if the chat is switched off, is that of another editor, or would attach a log', async () => {
+    for (const editor of [{ isChatDisabled: true }, { uriScheme: 'cursor' }, { isPromptActive: () => false }])
       assert.deepEqual(await handOver(editor), { place: 'clipboard', opened: [], copied: [PROMPT] });
   });
 

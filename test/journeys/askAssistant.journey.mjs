@@ -8,7 +8,9 @@ import { assertThroughout, eventually } from './eventually.mjs';
 export const name = 'Hands the evidence to an assistant, and sends nothing';
 
 const LOG = 'shop-1/catalogue.log';
-const QUESTION = /^From this evidence about ZooKeeper/;
+const SERVER_LOG = 'zk-2/zookeeper.log';
+const EDIT = 'Be brief. ';
+const QUESTION = /^Be brief\. From this evidence about ZooKeeper/;
 const COPIED = 'Prompt copied. Paste it into your assistant.';
 
 const clipboardOf = ({ page }) => page.evaluate(() => globalThis.navigator.clipboard.readText());
@@ -30,18 +32,46 @@ export default async (open) => {
       return workbench;
     };
     const workbench = await openAtError(false);
+    await showTwoLogs(workbench);
     await askInPick(workbench);
+    await editPrompt(workbench);
+    await clickButton(workbench, 'Put in Chat');
     // The oldest VS Code has the chat's command, but no chat without an extension that provides one.
     if (!workbench.isLatest) return await assertCopied(workbench);
     await assertUnsentInChat(workbench);
 
     const withoutChat = await openAtError(true);
     await withoutChat.runCommand('Ask an Assistant');
+    await editPrompt(withoutChat);
+    await clickButton(withoutChat, 'Copy');
     await assertCopied(withoutChat);
   } finally {
     fs.rmSync(folder, { recursive: true });
   }
 };
+
+const clickButton = ({ page }, hasText) => page.locator('.codelens-decoration a', { hasText }).click();
+const visibleTabs = ({ page }) => page.locator('.tab.active .label-name').allInnerTexts();
+
+/** Shows a server's log and the client's beside the first group, which gets the prompt. */
+async function showTwoLogs(workbench) {
+  const waitForTabs = (isDone) => eventually(() => visibleTabs(workbench), isDone, 'the tabs');
+  await workbench.runCommand('View: Split Editor Down');
+  await waitForTabs(({ length }) => length === 2);
+  await workbench.runCommand('View: Split Editor Right');
+  await waitForTabs(({ length }) => length === 3);
+  await workbench.openFile(SERVER_LOG);
+  await waitForTabs((tabs) => tabs.includes('zookeeper.log'));
+  await workbench.page.locator('.tab.active').first().click();
+}
+
+async function editPrompt(workbench) {
+  await workbench.page.locator('.codelens-decoration a', { hasText: 'Copy' }).waitFor();
+  assert.equal(await clipboardOf(workbench), 'untouched');
+  await workbench.page.keyboard.insertText(EDIT);
+  await workbench.page.locator('.tab.active.dirty').waitFor();
+  await workbench.screenshot('ask-prompt');
+}
 
 /** Opens the changes, and takes the first offer. */
 async function askInPick(workbench) {
@@ -82,11 +112,16 @@ async function assertUnsentInChat(workbench) {
   await eventually(input, (text) => text.length > 100, "the chat's input");
   await eventually(workbench.notifications, (all) => all.join().includes('not masked'), 'the caution');
   await workbench.press('Control+Home');
-  await eventually(input, (text) => text.includes('From this evidence'), 'the start of the prompt');
+  await eventually(input, (text) => text.includes(`${EDIT}From this evidence`), 'the start of the prompt');
   await assertThroughout(2_000, async () => {
     assert.ok((await input()).includes('From this evidence'), 'the prompt stays in the input');
     assert.equal(await chat.locator('.interactive-request').count(), 0, 'nothing is sent');
   });
+  assert.deepEqual(await visibleTabs(workbench), ['Prompt', 'catalogue.log', 'zookeeper.log']);
+  const attached = await chat
+    .locator('.chat-attached-context-attachment:visible .label-name')
+    .allInnerTexts();
+  assert.deepEqual(attached, ['Prompt'], 'neither log is attached');
   assert.match(await chat.locator('.chat-input-toolbars').innerText(), /\bAsk\b/);
   assert.equal(await clipboardOf(workbench), 'untouched');
   await workbench.screenshot('ask-chat');

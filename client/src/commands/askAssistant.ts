@@ -4,17 +4,18 @@ import { type CorrelateParams, type PromptSubject, requests } from '#protocol';
 import { isHandledLog } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
 import { withProgress } from '../connection/serverRequests.ts';
+import { PROMPT_SCHEME } from '../documents/promptFiles.ts';
 import type { Services } from '../services.ts';
-import { type ChatHost, toChatOrClipboard } from './chatOrClipboard.ts';
+import { type ChatHost, mayHaveChat, toChatOrClipboard, withoutToolReferences } from './chatOrClipboard.ts';
 import { paramsAt } from './correlate.ts';
 import { selectedLines } from './explain.ts';
 
 /** The command's argument: from a link on a page, or from the quick pick. The palette gives none. */
 export type AskArgument = { readonly ofPage: true } | { readonly around: CorrelateParams } | undefined;
 
-/** Runs "Ask an Assistant": prepares the evidence as a prompt, which the user reads and sends. */
+/** Runs "Ask an Assistant": shows the evidence as a prompt, which the user reads, edits and sends. */
 export async function askAssistant(services: Services, argument: AskArgument): Promise<void> {
-  const { server, page } = services;
+  const { server, page, prompts } = services;
   const subject = argument ?? subjectInEditor(services);
   const about = !subject || 'ofPage' in subject ? page.promptSubject : subject;
   if (!about) {
@@ -25,21 +26,44 @@ export async function askAssistant(services: Services, argument: AskArgument): P
     await sendOpenTabs(server);
     return (await server.client()).sendRequest<string>(requests.prompt, about, token);
   });
-  if (prompt === undefined) return;
-  // The chat attaches the open file by itself.
-  const showsFile = vscode.window.visibleTextEditors.some(({ viewColumn }) => viewColumn !== undefined);
-  if ((await toChatOrClipboard(prompt, chatHost())) === 'clipboard')
-    void vscode.window.showInformationMessage(t('Prompt copied. Paste it into your assistant.'));
-  else if (showsFile)
+  if (prompt !== undefined) await prompts.show(withoutToolReferences(prompt));
+}
+
+const activeUri = (): vscode.Uri | undefined => vscode.window.activeTextEditor?.document.uri;
+
+const showCopied = (): void =>
+  void vscode.window.showInformationMessage(t('Prompt copied. Paste it into your assistant.'));
+
+/** Copies the text of a prompt's tab, with the user's edits. */
+export async function copyPrompt(uri = activeUri()): Promise<void> {
+  if (uri?.scheme !== PROMPT_SCHEME) return;
+  await vscode.env.clipboard.writeText((await vscode.workspace.openTextDocument(uri)).getText());
+  showCopied();
+}
+
+/** Puts the text of a prompt's tab into the chat, unsent. */
+export async function putPromptInChat(uri = activeUri()): Promise<void> {
+  if (uri?.scheme !== PROMPT_SCHEME) return;
+  const visible = vscode.window.visibleTextEditors.find(
+    (editor) => editor.document.uri.toString() === uri.toString(),
+  );
+  const viewColumn = visible?.viewColumn ?? vscode.ViewColumn.Active;
+  const { document } = await vscode.window.showTextDocument(uri, { viewColumn });
+  // The chat attaches this file, which must not have what the user deleted.
+  await document.save();
+  if ((await toChatOrClipboard(document.getText(), chatHost())) === 'clipboard') showCopied();
+  else
     void vscode.window.showInformationMessage(
-      t('Remove any attached log before you send. It is not masked.'),
+      t('Send it before you return to a log. The chat attaches the active file, and a log is not masked.'),
     );
 }
+
+export const hasChat = (): boolean => mayHaveChat(chatHost());
 
 /** Returns the selected lines, or else the cursor's line. */
 function subjectInEditor(services: Services): PromptSubject | undefined {
   const editor = vscode.window.activeTextEditor;
-  if (!editor) return undefined;
+  if (!editor || editor.document.uri.scheme === PROMPT_SCHEME) return undefined;
   const { document, selection } = editor;
   // A search leaves a word selected, and its line alone would lack the other logs.
   const text = selection.isSingleLine && isHandledLog(document) ? undefined : selectedLines(editor);
@@ -51,6 +75,7 @@ function subjectInEditor(services: Services): PromptSubject | undefined {
 const chatHost = (): ChatHost => ({
   uriScheme: vscode.env.uriScheme,
   isChatDisabled: vscode.workspace.getConfiguration('chat').get('disableAIFeatures') === true,
+  isPromptActive: () => activeUri()?.scheme === PROMPT_SCHEME,
   runCommand: (command, argument) => vscode.commands.executeCommand(command, argument),
   chatInputs: () =>
     vscode.workspace.textDocuments

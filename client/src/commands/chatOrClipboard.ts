@@ -5,6 +5,8 @@ export interface ChatHost {
   /** Names the product: `vscode-insiders`. */
   readonly uriScheme: string;
   readonly isChatDisabled: boolean;
+  /** Whether the active editor has the prompt. The chat attaches that editor's file, and a log is not masked. */
+  isPromptActive(): boolean;
   runCommand(command: string, argument: object): PromiseLike<unknown>;
   /** Returns the text of each chat input that extensions can see. VS Code 1.100 shows them none. */
   chatInputs(): string[];
@@ -20,11 +22,15 @@ const TOOL_REFERENCE = /(?<=\s)#(?=[a-z_])/gi;
 const ARRIVAL_CHECKS = 10;
 const ARRIVAL_CHECK_MS = 50;
 
-/** Puts a prompt into the chat's input. Copies it unless it is seen to arrive there. */
+export const withoutToolReferences = (prompt: string): string => prompt.replace(TOOL_REFERENCE, '\\#');
+
+export const mayHaveChat = ({ isChatDisabled, uriScheme }: ChatHost): boolean =>
+  !isChatDisabled && WITH_VS_CODE_CHAT.test(uriScheme);
+
+/** Puts a prompt into the chat's input. Copies it if a log would be attached, or it is not seen to arrive. */
 export async function toChatOrClipboard(prompt: string, host: ChatHost): Promise<'chat' | 'clipboard'> {
-  const text = prompt.replace(TOOL_REFERENCE, '\\#');
-  if (!host.isChatDisabled && WITH_VS_CODE_CHAT.test(host.uriScheme) && (await fillChat(text, host)))
-    return 'chat';
+  const text = withoutToolReferences(prompt);
+  if (mayHaveChat(host) && host.isPromptActive() && (await fillChat(text, host))) return 'chat';
   await host.copy(text);
   return 'clipboard';
 }

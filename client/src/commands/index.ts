@@ -7,7 +7,7 @@ import type { HitBranch } from '../views/correlatedLogs.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { addToNotes } from './addToNotes.ts';
 import { filterAllLogs, filterByTemplate, goToWarning, showAllLogs } from './allLogs.ts';
-import { askAssistant } from './askAssistant.ts';
+import { askAssistant, copyPrompt, putPromptInChat } from './askAssistant.ts';
 import { assignServer } from './assignServer.ts';
 import { collectLogs } from './collectLogs.ts';
 import { type CorrelateArgument, correlateAroundThisLine } from './correlate.ts';
@@ -82,6 +82,8 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.DECODE_SESSION]: decodeSessionId,
   [ids.EXPLAIN]: explain,
   [ids.ASK_ASSISTANT]: askAssistant,
+  [ids.COPY_PROMPT]: (_services, uri?: vscode.Uri) => copyPrompt(uri),
+  [ids.PROMPT_TO_CHAT]: (_services, uri?: vscode.Uri) => putPromptInChat(uri),
   [ids.OPEN_LINE]: openLine,
   [ids.REFRESH_NODES]: (services) => services.nodes.refresh(),
   [ids.SHOW_INCIDENTS]: showIncidents,
