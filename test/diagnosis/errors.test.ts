@@ -263,6 +263,23 @@ describe('FIPS mode', () => {
   it('is not blamed for a SASL failure without the FIPS warning', () =>
     checkNoDiagnosisOfSession('auth/fips-mode', client()));
 
+  it('is switched off only after a check of the certificates, unless the quorum is known to have no TLS', async () => {
+    const adviceWith = async (...setting: string[]): Promise<string> => {
+      const lines = setting.map((mode) => `10:00:00.500 INFO QuorumPeer: Using ${mode} quorum communication`);
+      const refusal = `10:00:01 WARN SecurityUtils: ${warning('QuorumLearner')}`;
+      const { incidents } = await diagnose(
+        singleLog(starts('10:00:00'), ...lines, refusal, runs('10:02:00')),
+      );
+      return incidents[0]?.cause.fix ?? '';
+    };
+    assert.match(
+      await adviceWith('TLS encrypted'),
+      /^Go on only if each server's quorum certificate .*fips-mode=false/,
+    );
+    assert.match(await adviceWith(), /^Skip this step unless .* quorum certificate .*fips-mode=false/);
+    assert.match(await adviceWith('insecure (non-TLS)'), /^(?!.*certificate).*fips-mode=false/);
+  });
+
   it('prevents a server from joining', () =>
     checkDiagnosis('auth/fips-mode', waiting('QuorumLearner'), { ...expected, servers: [1] }));
 

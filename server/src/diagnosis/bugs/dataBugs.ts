@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { tryFirst } from '../../advice/dataPlan.ts';
+import { canResync, tryFirst } from '../../advice/dataPlan.ts';
 import { isServing } from '../../facts/cluster.ts';
 import type { Message } from '../../facts/messages/messages.ts';
 import { fullText } from '../../facts/peers/joinLog.ts';
@@ -143,8 +143,18 @@ export const dataBugs: readonly BugDefinition[] = [
     doc: {
       signature:
         '`ACL not available for long` or `Failed to fetch acls`. Before 3.6.0, ZOOKEEPER-3306 has the same effect',
-      workaround: 'Sync from a healthy quorum',
+      workaround: 'Sync from a healthy quorum. Without one, try a fixed release on a copy before any restore',
     },
+    // The fix repairs the reference as the transaction log is replayed.
+    workaround: (deployment, servers, usual) =>
+      canResync(deployment, servers)
+        ? usual
+        : tryFirst(
+            t(
+              'The data may be intact, so try a fixed release first. Run it standalone on a second copy, where no client or server can reach it. If it serves the znodes to keep, upgrade with the data in place, and skip the repair below.',
+            ),
+            usual,
+          ),
     signature: async (scope) =>
       (await findLastMessage(
         scope,

@@ -7,6 +7,7 @@ import { attachmentsOf } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import type { Message } from '../messages/messages.ts';
 import { lastAddressIn, WILDCARD } from '../peers/addresses.ts';
+import { startupOf } from '../peers/peers.ts';
 import { bannerOf, lastFullBanner, propertyIn, runAt } from './banners.ts';
 import { type Directories, lastDirectoriesOf } from './directories.ts';
 import { type ServerConfig, settingsOf } from './settings.ts';
@@ -25,6 +26,7 @@ export interface Installation extends Directories {
   readonly jdk?: number | undefined;
   readonly isWindows?: boolean;
   readonly isStandalone?: boolean;
+  readonly hasQuorumTls?: boolean | undefined;
   readonly launcher?: Launcher | undefined;
   readonly settings?: ServerConfig | undefined;
   readonly configPath?: string | undefined;
@@ -40,6 +42,14 @@ export interface Installation extends Directories {
   readonly adminPort?: number | false | undefined;
   readonly maxHeapMb?: number | undefined;
   readonly maxSessionTimeoutMs?: number | undefined;
+}
+
+/** True if the last start had TLS between the servers, or the next one will. */
+function hasQuorumTls(startup: readonly Message[], settings: ServerConfig | undefined): boolean | undefined {
+  if (settings?.values.get('sslQuorum')?.value.toLowerCase() === 'true') return true;
+  const logged = startup.findLast(({ text }) => text.endsWith('quorum communication'));
+  if (logged) return !logged.text.includes('insecure');
+  return settings?.isOwn ? false : undefined;
 }
 
 export async function installationOf(server: Server, cluster: Cluster): Promise<Installation> {
@@ -63,6 +73,7 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
       /^(?:Windows|[A-Za-z]:[\\/])/.test(text),
     ),
     isStandalone: runsAlone(server, bannerLines),
+    hasQuorumTls: hasQuorumTls(run ? await startupOf(server, run.from) : [], settings),
     launcher: await launcherOf(server, banner, scriptOutput, cluster),
     settings,
     configPath,

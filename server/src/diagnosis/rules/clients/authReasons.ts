@@ -1,9 +1,11 @@
 // The reason that a client or a server logged for a failed authentication. Every rule that reports such a
 // failure asks here, so that it gets the same answer from either side's line.
 import { t } from '@vscode/l10n';
+import { type Deployment, isStandalone, serversOf } from '../../../advice/deployment.ts';
+import { listCertificates } from '../../../advice/inspect.ts';
 import { restart } from '../../../advice/restart.ts';
 import { changeSetting } from '../../../advice/settings.ts';
-import { type Advice, sentences } from '../../../advice/step.ts';
+import { type Advice, sentences, type Steps } from '../../../advice/step.ts';
 import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence, type Evidence } from '../../../facts/evidence.ts';
@@ -74,14 +76,29 @@ export function reasonOfLogin({ lines, isRenewal, thrown }: LoginFailure, client
 
 export const fipsReason = (): string => t('FIPS mode forbids SASL with a password (DIGEST-MD5)');
 
-export const allowPasswordsOnServers: Advice = (deployment, servers) =>
+/** Only outside FIPS mode do servers check the names in each other's certificates. */
+function checkQuorumCertificates(deployment: Deployment): Steps {
+  const modes = new Set(deployment.members.map(({ hasQuorumTls }) => hasQuorumTls));
+  if (!modes.has(true) && (modes.has(false) || isStandalone(deployment))) return undefined;
+  const text = sentences(
+    !modes.has(true) && t('Skip this step unless the servers have sslQuorum=true.'),
+    t(
+      "Go on only if each server's quorum certificate lists its host name and its IP address. Without FIPS mode, the servers verify these, and a mismatch can cost the quorum.",
+    ),
+  );
+  return listCertificates(deployment, serversOf(deployment.members), 'ssl.quorum.keyStore.location', text);
+}
+
+export const allowPasswordsOnServers: Advice = (deployment, servers) => [
+  checkQuorumCertificates(deployment),
   changeSetting(deployment, servers, 'zookeeper.fips-mode', false, {
     skipVersionCheck: true,
     risk: 'security',
     note: t(
       'That allows the weak DIGEST-MD5 again, so use Kerberos instead if you must comply with FIPS. The password is not the cause.',
     ),
-  });
+  }),
+];
 
 /** Any server may get the client next, so all need the option. */
 export const allowClientPasswords: Advice = (deployment) => {

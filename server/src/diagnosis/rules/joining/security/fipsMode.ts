@@ -44,7 +44,7 @@ export const fipsMode: Rule = {
     title: 'FIPS mode forbids SASL with a password',
     evidence:
       'A client or a server logs `will not use DIGEST-MD5 as SASL mechanism, because FIPS mode is enabled`. The other end logs no reason. A process that uses Kerberos logs the same when it has no ticket, and is reported as that.',
-    fix: '[Restart](#restart) that process with `-Dzookeeper.fips-mode=false`, which allows the weak DIGEST-MD5 again. Use Kerberos instead if it must comply with FIPS.',
+    fix: '[Restart](#restart) that process with `-Dzookeeper.fips-mode=false`, which allows the weak DIGEST-MD5 again. With `sslQuorum`, first check that each certificate lists the name and address of its server, which are then verified. Use Kerberos instead if it must comply with FIPS.',
   },
   async whyNotJoined(outage) {
     const { server } = outage;
