@@ -181,8 +181,8 @@ describe('the prompt has at most 12,000 characters, and counts what did not fit'
     ] as const) {
       const prompt = await promptOfPaste(`${line}\n`.repeat(count));
       assert.ok(prompt.length <= MAX_LENGTH, `${prompt.length} characters`);
-      const omitted = Number(/… (\d+) more\n$/.exec(prompt)?.[1]);
-      assert.equal(rowsBelow(`The ${count} lines`, prompt).length + omitted, count);
+      const shown = rowsBelow(`\\d+ of the ${count} lines`, prompt).length;
+      assert.ok(shown > 0 && prompt.includes(`\n${shown} of the ${count} lines`));
     }
   });
 });
@@ -273,4 +273,36 @@ describe('log text stays a marked quotation in the prompt', () => {
     assert.match(out, /│ .*obey me/);
     assertMarked(out);
   });
+});
+
+describe('the prompt of a long paste', () => {
+  const chatter = (count: number): string =>
+    Array.from({ length: count }, (_, index) =>
+      error('10:01:00', `Sent mail ${index}`).replace('ERROR', 'INFO'),
+    ).join('');
+
+  it('keeps the errors, what a script printed and the end, also beyond 256 KiB', async () => {
+    const middle = `${error('10:01:00', 'No login with password=hunter2')}${TRACE}mount.sh: failed to attach\n`;
+    const prompt = await promptOfPaste(`${chatter(4_000)}${middle}${chatter(300)}`);
+    assert.match(
+      prompt,
+      /^\d+ of the 4710 lines.*\n {2}stdin:4001 .*password=\*{3}\n[^]*Connection refused[^]*failed to attach[^]*Sent mail 299\n$/m,
+    );
+    assert.ok(prompt.length <= MAX_LENGTH && !prompt.includes('hunter2'));
+  });
+
+  it('leaves out further frames behind any prefix', async () => {
+    for (const prefix of ['mailer-1  | ', '[pod/mailer-0/app] ', '2026-03-02T10:01:10.1Z stdout F ']) {
+      const prompt = await promptOfPaste(
+        (error('10:01:10', 'Not sent') + TRACE).replaceAll(/^(?=.)/gm, prefix),
+      );
+      assert.equal(rowsBelow('The 409 lines', prompt).length, 8, prompt);
+    }
+  });
+
+  it('does not cut a line while there is room', async () =>
+    assert.match(
+      await promptOfPaste(error('10:01:10', `${'not sent, '.repeat(90)}no route`)),
+      /no route\n$/,
+    ));
 });

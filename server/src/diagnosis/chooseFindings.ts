@@ -95,7 +95,7 @@ const CONNECTION_FAILURES: ReadonlySet<CauseCategory> = new Set(['unreachable-po
 /** Whether a claim is the likely effect of a graver finding. A cause such as `CRC check failed` never is. */
 function explains(finding: Claim, claim: Claim): boolean {
   if (gravityOf(finding) <= gravityOf(claim)) return false;
-  if (isUnknownCause(claim)) return true;
+  if (isUnknownCause(claim)) return isAboutClient(claim) || mayShareServer(finding, claim);
   if (isUnknownCause(finding) || (isStall(finding) && claim.certainty === 'proven')) return false;
   return mayBeEffect(claim) && !isAboutClient(claim) && mayShareServer(finding, claim);
 }

@@ -42,7 +42,7 @@ function stateText(outage: DiagnosedOutage, at: number, cluster: Cluster): strin
   const state = isDownAt(server, at) ? t('{0} was down', name) : t('{0} was outside the quorum', name);
   if (absenceOf(outage, cluster).start !== 'exact') return state;
   const lead = formatDuration(at - from);
-  if (cause.certainty !== 'proven' || isUnknownCause(cause)) return t('{0} (since {1} earlier)', state, lead);
+  if (cause.certainty !== 'proven' || isUnknownCause(cause)) return t('{0} (for {1} by then)', state, lead);
   return isOrderlyStop(cause)
     ? t('{0} (stopped {1} earlier)', state, lead)
     : t('{0} ({1}, {2} earlier)', state, cause.label, lead);

@@ -125,7 +125,7 @@ export interface LinkEvent {
   /**
    * - `no-ack`: a write was not acknowledged in time.
    * - `closed`: the connection ended for another reason, or the record gives none.
-   * - `not-a-learner`: some other program connected to the quorum port.
+   * - `not-a-learner`: some other program connected to the quorum port, or the leader failed by itself.
    */
   readonly kind:
     | 'timeout'

@@ -15,8 +15,10 @@ import { openPaths, withOtherPrograms } from './openPaths.ts';
 import { reportReadProgress } from './progress.ts';
 import { STDIN_PATH } from './stream.ts';
 
-/** A larger file is a log, of which a prompt could hold too little. */
+/** A larger file is a log, whose prompt is about its worst finding if it has one. */
 const MAX_PASTE_BYTES = 256 << 10;
+/** The most text that is held in memory. */
+const MAX_TEXT_BYTES = 64 << 20;
 
 /** Names the logs from the one folder that was given, so that the text has no more of the user's paths. */
 function contextOf(snapshot: Snapshot, { paths }: Arguments): ToolContext {
@@ -30,8 +32,12 @@ export const promptAt = async (answer: Correlation, snapshot: Snapshot, args: Ar
 
 /** Without `--at`, the prompt is about pasted lines, the finding of `--incident`, or else the worst one. */
 export async function promptWithoutTime(args: Arguments): Promise<string> {
-  const paste = args.incident === undefined ? await readPaste(args) : undefined;
-  if (paste) return `${await promptOfPaste(paste.text, paste.name, args.settings)}\n`;
+  const ofText = async (maxFileBytes: number): Promise<string | undefined> => {
+    const paste = args.incident === undefined ? await readPaste(args, maxFileBytes) : undefined;
+    return paste && `${await promptOfPaste(paste.text, paste.name, args.settings)}\n`;
+  };
+  const ofPaste = await ofText(MAX_PASTE_BYTES);
+  if (ofPaste) return ofPaste;
   const { snapshot } = withOtherPrograms(await openPaths(args.paths, args.settings));
   await readServerLogs(snapshot, reportReadProgress);
   const { summary, incidents: outages, problems } = await incidents(snapshot, { isBrief: true });
@@ -39,6 +45,8 @@ export async function promptWithoutTime(args: Arguments): Promise<string> {
     args.incident === undefined
       ? (outages[summary[0]?.incidents.at(-1) ?? -1] ?? problems[summary[0]?.problem ?? -1])
       : [...outages, ...problems][args.incident - 1];
+  const ofLog = !finding && (await ofText(MAX_TEXT_BYTES));
+  if (ofLog) return ofLog;
   if (!finding)
     throw new UsageError(
       args.incident === undefined
@@ -50,21 +58,26 @@ export async function promptWithoutTime(args: Arguments): Promise<string> {
 }
 
 /** Reads standard input, or the only file if it is short and plain. */
-async function readPaste({ paths }: Arguments): Promise<{ text: string; name: string } | undefined> {
+async function readPaste(
+  { paths }: Arguments,
+  maxFileBytes: number,
+): Promise<{ text: string; name: string } | undefined> {
   const path = only(paths) ?? '';
   const isInput = path === STDIN_PATH;
   const stats = isInput || path === '' ? undefined : statSync(path, { throwIfNoEntry: false });
-  if (!isInput && !(stats?.isFile() && stats.size <= MAX_PASTE_BYTES)) return undefined;
+  if (!isInput && !(stats?.isFile() && stats.size <= maxFileBytes)) return undefined;
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of (isInput ? process.stdin : createReadStream(path)) as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > MAX_PASTE_BYTES) break;
+    if (size > MAX_TEXT_BYTES) break;
     chunks.push(chunk);
   }
-  const text = size <= MAX_PASTE_BYTES ? decodeText(Buffer.concat(chunks)) : undefined;
+  const text = size <= MAX_TEXT_BYTES ? decodeText(Buffer.concat(chunks)) : undefined;
   if (text !== undefined && !text.includes('\0')) return { text, name: isInput ? 'stdin' : basename(path) };
   if (isInput)
-    throw new UsageError('correlate: standard input is no short text. Save it to a file, or specify --at');
+    throw new UsageError(
+      'correlate: standard input is binary or above 64 MiB. Save it to a file, or specify --at',
+    );
   return undefined;
 }

@@ -6,6 +6,7 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { writersOf } from '../../workspace/nodes/logFacts.ts';
+import { isOwnFault, readException } from '../../zookeeper/exceptions/readException.ts';
 import { allRecords, MAX_EXCERPT_BYTES } from '../excerpts/shortExcerpts.ts';
 import type { ScannedKind } from '../messages/logMessage.ts';
 import { scannedRows } from '../messages/scannedRows.ts';
@@ -54,7 +55,11 @@ export async function readLinkLines(logs: readonly DatedLog[], ensemble: Ensembl
       if (!row.fields['exception'] && records.some(isFullCopy)) continue;
       const event = log.dialect.servers?.linkEvent(records.find(({ line }) => line === row.line) ?? row);
       if (!event) continue;
-      const { side, kind, writer, learner, address } = event;
+      const { side, writer, learner, address } = event;
+      // A leader that fails by itself, as on a full disk, shows nothing about its learner.
+      const thrown = side === 'leader' && records.length > 0 && row.fields['exception'];
+      const kind =
+        thrown && isOwnFault(readException([String(thrown)])?.failure) ? 'not-a-learner' : event.kind;
       const host = address === undefined ? undefined : hostIn(address);
       const [uri, line, at] = [log.uri, row.line, clock.toInstant(row.stamp)];
       lines.push({ side, kind, writer, learner, address, line, uri, at, host, node: undefined });

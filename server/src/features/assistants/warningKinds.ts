@@ -54,7 +54,7 @@ interface Kind {
 }
 
 /** In a log without levels, such a word stands alone, and not in a field or the name of a file. */
-const TROUBLE_WORD =
+export const TROUBLE_WORD =
   /(?<![\w=/.-])(?:warn(?:ing)?|errors?|fail(?:ed|ure|s)?|fatal|panic|kill(?:ed|ing)?|time(?:d )?out|out of memory)(?![\w=/-])/i;
 
 function isWarningOrError(message: LoggedMessage): boolean {
@@ -67,13 +67,14 @@ function isWarningOrError(message: LoggedMessage): boolean {
   );
 }
 
-/** Lists the nearest kinds of warnings and errors up to a minute after an instant. Rejects with the signal's reason. */
+/** Lists the nearest kinds of warnings and errors up to `afterMs` after an instant. Rejects with the signal's reason. */
 export async function warningKindsAround(
   at: number,
   snapshot: Snapshot,
   control: TaskControl,
+  afterMs = AFTER_MS,
 ): Promise<{ nearestFirst: WarningKind[]; total: number }> {
-  const end = at + AFTER_MS;
+  const end = Math.min(at + afterMs, Number.MAX_SAFE_INTEGER);
   const { logs } = await countLogsBefore(end, snapshot, control);
   const warnings = logs.flatMap(({ messages }) => messages).filter(isWarningOrError);
   const distanceOf = ({ from, to }: Occurrence): number => Math.max(0, from - at, at - to);

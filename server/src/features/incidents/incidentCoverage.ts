@@ -209,9 +209,7 @@ async function clientNotes(cluster: Cluster, { problems }: AnswerCounts): Promis
           ),
         ]
       : []),
-    cluster.ensemble.members.some(hasServerLog)
-      ? noSpanNote(cluster, 0)
-      : t('No ZooKeeper server log found. This is based on the lines of clients alone.'),
+    cluster.ensemble.members.some(hasServerLog) ? noSpanNote(cluster, 0) : onlyClientsNote(),
   ];
 }
 
@@ -283,3 +281,6 @@ function excerptNotes({ servers, coverage }: Cluster): string[] {
         ),
       ];
 }
+
+export const onlyClientsNote = (): string =>
+  t('No ZooKeeper server log found. This is based on the lines of clients alone.');

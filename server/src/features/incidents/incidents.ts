@@ -21,6 +21,7 @@ import { listUnreadFiles } from '../logs/unread.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { withVerdicts } from '../verdict/verdict.ts';
 import { coverageNotes } from './incidentCoverage.ts';
+import { withOtherLines } from './besideFindings.ts';
 import { joinIncidents } from './joinIncidents.ts';
 import { withLastPass } from './lastPass.ts';
 import { lineNotes } from './lineNotes.ts';
@@ -50,11 +51,12 @@ export async function incidents(
   const { from = -Infinity, to = Infinity } = params;
   const answer = await applyRules(snapshot, params, control);
   const diagnose = (part: Snapshot): Promise<IncidentsAnswer> => applyRules(part, { isBrief: true }, control);
-  const extended = await withLastPass(await withUndated(answer, snapshot, diagnose), {
+  const reread = await withLastPass(await withUndated(answer, snapshot, diagnose), {
     snapshot,
     span: { from, to },
     diagnose,
   });
+  const extended = await withOtherLines(reread, snapshot, { from, to });
   return extended.problems === answer.problems ? extended : { ...extended, summary: summarise(extended) };
 }
 

@@ -6,7 +6,7 @@ import { textOfRecord } from '../../facts/evidence.ts';
 import { type Excerpt, type ExcerptRecord, excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { httpInServerId, whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
-import { only } from '../../log/listsBy.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
 import { isWarning, type LogRecord } from '../../log/record.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
@@ -56,13 +56,31 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineN
         ? t('This message is not known, so it may or may not matter.')
         : undefined);
     if (meaning === undefined || notes.has(meaning)) continue;
-    const quote = quoteLog(shortened(textOfRecord(record), MAX_QUOTE_LENGTH));
+    const quote = quoteOf(record);
     const text = reason ? t('{0} is harmless. {1}', quote, reason) : t('{0}: {1}', quote, meaning);
     notes.set(meaning, { text, quote, isHarmless: reason !== undefined });
   }
   const explained = [...notes.values()].sort((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
   return [...clientPortNotes(records).map((text) => ({ text })), ...explained.slice(0, MAX_NOTES)];
 }
+
+/** Explains each kind of known warning in a short excerpt of which no finding cites a line. */
+export async function uncitedLineNotes(
+  cluster: Cluster,
+  isCited: (record: ExcerptRecord) => boolean,
+  isWanted: (record: ExcerptRecord) => boolean,
+): Promise<string[]> {
+  const warnings = (await excerptsOf(cluster)).flatMap(recordsToExplain).filter(isWarning);
+  return [...listsBy(warnings, meaningOf)]
+    .flatMap(([meaning, alike]) => {
+      const record = alike.find((each) => isWanted(each) && whyHarmless(each) === undefined);
+      return meaning && record && !alike.some(isCited) ? t('{0}: {1}', quoteOf(record), meaning) : [];
+    })
+    .slice(0, MAX_NOTES);
+}
+
+const quoteOf = (record: ExcerptRecord): string =>
+  quoteLog(shortened(textOfRecord(record), MAX_QUOTE_LENGTH));
 
 /** Returns the records of a server. `lastPass.ts` explains those of other programs. */
 const recordsToExplain = ({ server, records }: Excerpt): readonly ExcerptRecord[] => (server ? records : []);

@@ -74,6 +74,7 @@ export async function readLooseText(document: string): Promise<LooseText> {
 
 function recordsIn(excerpt: readonly TextLine[], isQuotation: (line: TextLine) => boolean): LooseRecord[] {
   const groups: { first: PastedLine; level: Level | undefined; lines: [TextLine, ...TextLine[]] }[] = [];
+  let endsInFrame = false;
   for (const { line, text: whole } of excerpt) {
     const text = whole.slice(0, MAX_LINE_LENGTH).trimEnd();
     if (text === '') continue;
@@ -82,7 +83,13 @@ function recordsIn(excerpt: readonly TextLine[], isQuotation: (line: TextLine) =
     const isException =
       read.kind === 'exception' ||
       (!TIME.test(text) && /(?:Exception|[a-z]Error|Caused by|^(?:\w+\.){2,12}\w+): /.test(text));
-    if (last && (isFrame || (isException && (last.level === 'WARN' || last.level === 'ERROR'))))
+    // After Java's frames, only a cause continues the trace.
+    const isNewTrace = endsInFrame && !/Caused by|Suppressed/.test(text);
+    endsInFrame = read.kind === 'frame';
+    if (
+      last &&
+      (isFrame || (isException && !isNewTrace && (last.level === 'WARN' || last.level === 'ERROR')))
+    )
       last.lines.push({ line, text });
     else
       groups.push({

@@ -27,7 +27,7 @@ export function splitByWriter(log: LinesOfLayout): LinesOfWriter[] {
   // A program that embeds a server writes both kinds of lines.
   const ofClients = new Set(log.recognition.dialect.clients ? [] : records.filter(isClient));
   const ofServers = records.filter((record) => !ofClients.has(record));
-  return [...splitAtStepsBack(ofServers).flatMap(splitByMyid), [...ofClients]]
+  return [...splitAtStepsBack(ofServers).flatMap(splitByIdField).flatMap(splitByMyid), [...ofClients]]
     .filter(({ length }) => length > 0)
     .map((own) => ({
       myid: own.map(({ text }) => myidOn(text)).find(Boolean),
@@ -59,6 +59,14 @@ function splitAtStepsBack(records: readonly QuotedRecord[]): (readonly QuotedRec
   );
   if (steps.length > Math.min(MAX_STEPS_BACK, Math.max(1, records.length / 2))) return [records];
   return [0, ...steps].map((start, at) => records.slice(start, steps[at]));
+}
+
+/** A layout has the field `[myid:…]` on every line, so a line with a level but no id is from another server. */
+function splitByIdField(records: readonly QuotedRecord[]): (readonly QuotedRecord[])[] {
+  if (!records.some(({ text }) => /\[myid:\d/.test(text))) return [records];
+  return [
+    ...listsBy(records, ({ text }) => /^\S+ \S+ - [A-Z]{4,5} /.test(text) && !text.includes('myid')).values(),
+  ];
 }
 
 function splitByMyid(records: readonly QuotedRecord[]): (readonly QuotedRecord[])[] {

@@ -5,6 +5,9 @@ import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
 
+export const unreachableGuess = (): string =>
+  t('The address may be wrong, the server or its host may be down, or a firewall may block the port.');
+
 export const clientUnreachable: Rule = {
   id: 'unknown/client-unreachable',
   kind: 'unknown',
@@ -34,9 +37,7 @@ export const clientUnreachable: Rule = {
         ? t(
             'The client had a session there at another time. The server, its host or the network may have been down.',
           )
-        : t(
-            'The address may be wrong, the server or its host may be down, or a firewall may block the port.',
-          ),
+        : unreachableGuess(),
       fix: () => [
         sendSrvrFromClient(first.server),
         isKnownAddress

@@ -5,12 +5,13 @@ import { restart, restartIfChanged } from '../../../advice/restart.ts';
 import type { AdviceStep, Steps } from '../../../advice/step.ts';
 import { statesFailure } from '../../../zookeeper/exceptions/failure.ts';
 import { SECURITY_FAILURES } from '../../../zookeeper/exceptions/securityFailures.ts';
-import type { Server } from '../../../facts/cluster.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
+import { excerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { valuesByFrequency, collectMessages, problemFields } from '../../repeats.ts';
-import type { Rule } from '../../rule.ts';
+import type { ProblemFinding, Rule } from '../../rule.ts';
 
 /** A log that covers at most this long is treated as a pasted excerpt. */
 const MAX_EXCERPT_MS = 60_000;
@@ -21,7 +22,7 @@ export const clientTlsHandshake: Rule = {
   doc: {
     title: 'TLS handshakes with clients fail',
     evidence:
-      'Connections to the secure client port end with `SSLHandshakeException`, at least three times, or once in a short excerpt. A probe that only connects is ignored.',
+      'Connections to the secure client port end with `SSLHandshakeException`, at least three times, or once in a short excerpt. A probe that only connects is ignored. In a short excerpt without an exception, `Unsuccessful handshake` is enough.',
     fix: "Check that the server's key store has a private key, that both sides trust each other's certificate, that neither has expired, and that they share a protocol and a cipher suite. A change on the servers needs a [restart](#restart).",
   },
   async problems(cluster) {
@@ -30,7 +31,7 @@ export const clientTlsHandshake: Rule = {
       (server) => messagesWith(server, 'SSLHandshakeException'),
       isFromClient,
     );
-    if (!failures) return [];
+    if (!failures) return handshakesWithoutReason(cluster);
     const [reason = ''] = valuesByFrequency(failures.all, (failure) => rootCauseOf(failure)?.message);
     const { from = 0, to = Infinity } = cluster.span ?? {};
     // Fewer than three failures may come from a scanner, which tries old protocols. In a short excerpt they
@@ -55,6 +56,33 @@ export const clientTlsHandshake: Rule = {
     ];
   },
 };
+
+/** A paste may have only the line that says that a handshake failed. */
+async function handshakesWithoutReason(cluster: Cluster): Promise<ProblemFinding[]> {
+  const { from = 0, to = Infinity } = cluster.span ?? {};
+  if (to - from > MAX_EXCERPT_MS) return [];
+  return (await excerptsOf(cluster)).flatMap(({ server, records }): ProblemFinding[] => {
+    const failed = records.filter(({ kind }) => kind === 'client-tls-failed');
+    const [first, last] = [failed[0], failed.at(-1)];
+    if (!server || !first || !last || records.some(({ kind }) => kind === 'client-channel-error')) return [];
+    return [
+      {
+        certainty: 'proven',
+        servers: [server],
+        from: first.at,
+        to: last.at,
+        count: failed.length,
+        label: t('Client TLS failed'),
+        sentences: [
+          t('A TLS handshake with a client failed on {0}.', formatServerList([server])),
+          t('A rejected certificate, a client without TLS and a probe that only connects look the same.'),
+        ],
+        fix: (deployment, servers) => fixForTlsFailure('', deployment, servers),
+        evidence: [{ uri: first.uri, line: first.line, title: t('a TLS handshake with a client failed') }],
+      },
+    ];
+  });
+}
 
 const isFromClient = ({ kind }: Message): boolean => kind === 'client-channel-error';
 

@@ -1,0 +1,62 @@
+// What the lines of a short input add to each other, once every reading has offered its findings.
+import { sentences } from '../../advice/step.ts';
+import { handshakeGuess } from '../../diagnosis/rules/clientLog/handshake.ts';
+import { unreachableGuess } from '../../diagnosis/rules/clientLog/unreachable.ts';
+import { isOfClients } from '../../diagnosis/traits.ts';
+import type { ExcerptRecord } from '../../facts/excerpts/excerptRecords.ts';
+import { MAX_EVENT_MS } from '../../facts/history/logCoverage.ts';
+import { fileOf } from '../../files/partAt.ts';
+import { findIncidents } from '../../incidents/incidents.ts';
+import type { Span } from '../../log/instant.ts';
+import { isUnknownCause } from '../../protocol/causeTraits.ts';
+import type { Incident, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { onlyClientsNote } from './incidentCoverage.ts';
+import { uncitedLineNotes } from './lineNotes.ts';
+
+type Finding = Incident | Problem;
+
+const isNear = (finding: Finding, other: Span | Finding): boolean =>
+  'undated' in finding ||
+  'undated' in other ||
+  (finding.from - MAX_EVENT_MS <= other.to && other.from - MAX_EVENT_MS <= finding.to);
+
+/** Explains the warnings that no finding cites, and drops a client's guesses where a server's own lines say more. */
+export async function withOtherLines(
+  answer: IncidentsAnswer,
+  snapshot: Snapshot,
+  span: Span,
+): Promise<IncidentsAnswer> {
+  const findings = [...answer.incidents, ...answer.problems];
+  if (findings.length === 0 || !answer.fromShortInput) return answer;
+  const ofServers = findings.filter(({ cause }) => cause.servers.length > 0);
+  const cited = [...findings.flatMap(({ lines }) => lines), ...(answer.otherWarnings ?? [])];
+  const isCited = ({ uri, line, endLine }: ExcerptRecord): boolean =>
+    cited.some((own) => fileOf(own.uri) === fileOf(uri) && line <= own.line && own.line <= endLine);
+  // A server that fails logs many warnings, which add nothing.
+  const failures = ofServers.filter(
+    (finding) => 'kind' in finding || (!isOfClients(finding.cause) && !isUnknownCause(finding.cause)),
+  );
+  const isWanted = ({ at }: ExcerptRecord): boolean =>
+    span.from <= at && at <= span.to && !failures.some((failure) => isNear(failure, { from: at, to: at }));
+  const notes: string[] = [];
+  for (const ensemble of await snapshot.ensembles())
+    notes.push(...(await uncitedLineNotes((await findIncidents(ensemble)).cluster, isCited, isWanted)));
+  return {
+    ...answer,
+    problems: answer.problems.map((problem) =>
+      ofServers.some((other) => isNear(other, problem)) ? withoutGuess(problem) : problem,
+    ),
+    notes: [...new Set([...(answer.omissions ?? []), ...notes, ...answer.notes])].filter(
+      (note) => ofServers.length === 0 || note !== onlyClientsNote(),
+    ),
+  };
+}
+
+/** Removes the list of what may be wrong with the server. */
+function withoutGuess(problem: Problem): Problem {
+  const guess = [unreachableGuess(), handshakeGuess()].find((text) => problem.words.includes(text));
+  return guess
+    ? { ...problem, words: sentences(...problem.words.split(guess).map((part) => part.trim())) }
+    : problem;
+}
