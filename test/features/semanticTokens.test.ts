@@ -228,6 +228,16 @@ describe('colouring a range of a log', () => {
     assert.equal((await allSemanticTokens(source, dialectOf(text), { isOwnClient: false })).data.length, 0);
   });
 
+  it('has the same tokens on each of many equal lines', async () => {
+    const line = zookeeperLine('LOOKING');
+    const ofFirst = await tokensOf(line);
+    const numbers = [...Array(250).keys()];
+    assert.deepEqual(
+      await tokensOf(numbers.map(() => line).join('\n')),
+      numbers.flatMap((number) => ofFirst.map((token) => token.replace(/^0/, String(number)))),
+    );
+  });
+
   it('accepts a range at or beyond the end of the document', async () => {
     const text = zookeeperLine('LOOKING');
     assert.equal((await tokensOf(text, 0, 900)).length, 7);

@@ -65,6 +65,16 @@ describe('a hover on a session id that occurs in the logs', () => {
     ]);
   });
 
+  it('has the whole myid of a server above 255', async () => {
+    const text = sessionLogs[SERVER_9_LOG].replaceAll(/(?<=myid[:=])9\b/g, '265');
+    const folder = new LogFolder({ [SERVER_9_LOG]: text });
+    const client = await connectClient({ folders: [folder] });
+    clients.push(client);
+    await client.open(folder.uri(SERVER_9_LOG), text);
+    const [, myid = ''] = visibleLines(await completeHover({ client, folder }, ids.falselyExpired));
+    assert.match(myid, /^myid \| 0x09 \| 265 · /);
+  });
+
   it('is complete the first time after the incidents were listed, even on a busy machine', async (context) => {
     const { client, folder } = await openSessionEditor();
     await client.connection.sendRequest('workspace/executeCommand', { command: 'logLens.incidents' });

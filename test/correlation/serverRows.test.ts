@@ -1,0 +1,19 @@
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
+import type { Correlation } from '../../server/src/protocol/correlation.ts';
+import { layOutCorrelation } from '../../server/src/protocol/correlationLayout.ts';
+import { ensemble } from '../support/diagnosis.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { runCli } from '../support/terminal.ts';
+
+it("a server's row has its error, even if a warning is nearer", async () => {
+  const files = ensemble({
+    1: ['10:02:00.100 WARN Plugin: The queue is long', '10:02:00.900 ERROR Plugin: The queue is full'],
+  });
+  const args = ['correlate', '.', '--at', '2026-03-02T10:02:00Z', '--zone', 'UTC', '--json'];
+  const { out } = await runCli(args, { cwd: new LogFolder(files).path });
+  // As the pick first shows it, before any line has a row of its own.
+  const { before: _before, keyLines: _keyLines, ...answer } = JSON.parse(out) as Correlation;
+  const row = layOutCorrelation(answer).servers.find(({ uri }) => uri.includes('zk-1'));
+  assert.match(row?.line?.text ?? '', /The queue is full/);
+});
