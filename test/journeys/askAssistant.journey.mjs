@@ -51,7 +51,8 @@ export default async (open) => {
 };
 
 const clickButton = ({ page }, hasText) => page.locator('.codelens-decoration a', { hasText }).click();
-const visibleTabs = ({ page }) => page.locator('.tab.active .label-name').allInnerTexts();
+const visibleTabs = async ({ page }) =>
+  (await page.locator('.tab.active .label-name').allInnerTexts()).map((label) => label.replace('.log', ''));
 
 /** Shows a server's log and the client's beside the first group, which gets the prompt. */
 async function showTwoLogs(workbench) {
@@ -61,7 +62,7 @@ async function showTwoLogs(workbench) {
   await workbench.runCommand('View: Split Editor Right');
   await waitForTabs(({ length }) => length === 3);
   await workbench.openFile(SERVER_LOG);
-  await waitForTabs((tabs) => tabs.includes('zookeeper.log'));
+  await waitForTabs((tabs) => tabs.includes('zookeeper'));
   await workbench.page.locator('.tab.active').first().click();
 }
 
@@ -117,7 +118,7 @@ async function assertUnsentInChat(workbench) {
     assert.ok((await input()).includes('From this evidence'), 'the prompt stays in the input');
     assert.equal(await chat.locator('.interactive-request').count(), 0, 'nothing is sent');
   });
-  assert.deepEqual(await visibleTabs(workbench), ['Prompt', 'catalogue.log', 'zookeeper.log']);
+  assert.deepEqual(await visibleTabs(workbench), ['Prompt', 'catalogue', 'zookeeper']);
   const attached = await chat
     .locator('.chat-attached-context-attachment:visible .label-name')
     .allInnerTexts();
