@@ -107,7 +107,10 @@ async function awaitNextWrite({ writes }) {
  * @param {SentenceHandler[]} handlers
  */
 async function carryOut({ words, command }, context, handlers) {
-  let pendingCommand = command?.replace(/\b[A-Z_]{4,}\b/g, (name) => PLACEHOLDERS[name] ?? name);
+  // The lab has collected the logs already.
+  let pendingCommand = command?.startsWith('log-lens collect ')
+    ? undefined
+    : command?.replace(/\b[A-Z_]{4,}\b/g, (name) => PLACEHOLDERS[name] ?? name);
   const takeCommand = (ownCommand) => {
     const taken = pendingCommand ?? ownCommand;
     pendingCommand = undefined;

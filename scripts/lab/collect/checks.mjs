@@ -48,7 +48,9 @@ export const checks = {
     await follower.runOrThrow('/run/iptables -F');
     const answer = await operator.output('log-lens incidents firewall');
     assert.match(answer, new RegExp(`iptables -A INPUT.* on ${follower.name}`));
-    const [{ cause }] = JSON.parse(await operator.output('log-lens incidents firewall --json 2>&-')).incidents;
+    const [{ cause }] = JSON.parse(
+      await operator.output('log-lens incidents firewall --json 2>&-'),
+    ).incidents;
     assert.match(cause.id, /^network\//);
     assert.match(answer, /\+08:00(?! \(assumed)/);
     const prompt = await operator.output('log-lens correlate firewall --format prompt');
@@ -61,12 +63,15 @@ export const checks = {
     for (const line of ['log-lens collect zk1 zk2 zk3 --output no-sudo', 'log-lens incidents no-sudo']) {
       const out = await operator.output(line);
       assert.match(out, /again with --sudo/);
-      assert.match(out, /No permission to read .*zookeeper\/logs/);
+      assert.match(out, /No permission to read .*zookeeper\/logs.*\/var\/log\/secure/);
     }
   },
 
   async 'sudo-asks'(operator) {
-    const out = await operator.output('log-lens collect needs-password@zk1 needs-tty@zk2 --sudo --output asks', 2);
+    const out = await operator.output(
+      'log-lens collect needs-password@zk1 needs-tty@zk2 --sudo --output asks',
+      2,
+    );
     assert.match(out, /a password is required[^]*must have a tty/);
     assert.deepEqual(operator.list('asks'), []);
     // The lab has no terminal, so ssh must be told twice to ask for one.
@@ -80,7 +85,10 @@ export const checks = {
   },
 
   async 'unknown-key'(operator) {
-    assert.match(await operator.output('log-lens collect stranger --output stranger', 2), /Host key verification failed/);
+    assert.match(
+      await operator.output('log-lens collect stranger --output stranger', 2),
+      /Host key verification failed/,
+    );
   },
 
   async 'dropped-packets'(operator, ensemble) {
@@ -96,15 +104,23 @@ export const checks = {
     await server.runOrThrow('mkdir "/srv/a b" && cp /srv/host-key "/srv/a b/plain"');
     const long = `${'long-'.repeat(30)}日志.log`;
     for (const name of ["it's $(id);.log", `a b/${long}`]) server.write(`/srv/${name}`, 'a line\n');
-    server.write('/srv/a b/app.properties', 'db.password=one\\\n  tulip\nurl=https://app:tulip@db\nkept=yes\n');
+    server.write(
+      '/srv/a b/app.properties',
+      'db.password=one\\\n  tulip\nurl=https://app:tulip@db\nkept=yes\n',
+    );
     server.write('/srv/a b/site.xml', '<name>db.password</name>\n<value>tulip</value>\n');
-    server.write('/srv/a b/login.conf', 'Server {\n  a.DigestLoginModule required\n  user_app="tulip";\n};\n');
+    server.write(
+      '/srv/a b/login.conf',
+      'Server {\n  a.DigestLoginModule required\n  user_app="tulip";\n};\n',
+    );
     const paths = `--add '/srv/a b' --add "/srv/it's \\$(id);.log" --add=-absent --add /srv/zookeeper/data`;
     const out = await operator.output(`log-lens collect zk1 --sudo ${paths} --output added`);
     assert.match(out, /found at \/home\/ops\/-absent/);
     const members = await operator.output('tar --quoting-style=literal -tzf added/zk1.tar.gz');
     assert.ok(members.includes(long) && members.includes("it's $(id);.log"), members);
-    const found = await operator.output("tar -xzOf added/zk1.tar.gz | grep -aE 'tulip|PRIVATE KEY|ZKSN|kept='");
+    const found = await operator.output(
+      "tar -xzOf added/zk1.tar.gz | grep -aE 'tulip|PRIVATE KEY|ZKSN|kept='",
+    );
     assert.equal(found, 'kept=yes\n');
   },
 
@@ -116,7 +132,9 @@ export const checks = {
 
   async 'large-log'(operator, ensemble) {
     await writeLargeLog(ensemble.server(1));
-    const out = await operator.output('env time -f "%M KiB" log-lens collect zk1 --sudo --add /srv/large.log --output large');
+    const out = await operator.output(
+      'env time -f "%M KiB" log-lens collect zk1 --sudo --add /srv/large.log --output large',
+    );
     assert.match(await operator.output('tar -tvzf large/zk1.tar.gz && rm -r large'), / 2000000000 /);
     const megabytes = Math.round(/(\d+) KiB\n$/.exec(out)[1] * 0.001024);
     assert.ok(megabytes <= 150, `${megabytes} MB`);

@@ -38,7 +38,8 @@ mount -t devpts -o newinstance,ptmxmode=666 lab /dev/pts
 ln -s pts/ptmx /dev/ptmx
 cat >/etc/rsyslog.conf <<'END'
 module(load="imuxsock")
-module(load="builtin:omfile" template="RSYSLOG_TraditionalFileFormat" fileCreateMode="0600")
+module(load="builtin:omfile" template="RSYSLOG_TraditionalFileFormat")
+$FileCreateMode 0600
 auth,authpriv.* /var/log/secure
 *.info;auth,authpriv.none /var/log/messages
 END

@@ -18,8 +18,23 @@ export async function advise(
   const all = flatSteps(advice(deployment, servers));
   const immediate = all.filter(({ needsNewLogs }) => !needsNewLogs);
   const wanted = immediate.length > 0 && cluster.coverage.isSparse ? immediate : all;
-  const steps = withSafeStarts(wanted, deployment).map((step) => toProtocolStep(step, deployment));
+  const steps = withCollectCommand(withSafeStarts(wanted, deployment), deployment).map((step) =>
+    toProtocolStep(step, deployment),
+  );
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
+}
+
+/** The command has placeholders, because a log must never choose where the user connects. */
+function withCollectCommand(steps: readonly AdviceStep[], { members }: Deployment): readonly AdviceStep[] {
+  // Collecting again would bring the same files.
+  if (members.length > 0 && members.every(({ server }) => server.logs.some(({ log }) => log.collection)))
+    return steps;
+  const first = steps.find(({ asksForLogs, command }) => asksForLogs && command === undefined);
+  const source = members.some(({ launcher }) => launcher?.kind === 'pod')
+    ? '--namespace NAMESPACE'
+    : 'HOSTS --sudo';
+  const command = `log-lens collect ${source} --since 2d --output more-logs`;
+  return steps.map((step) => (step === first ? { ...step, command } : step));
 }
 
 function toProtocolStep(

@@ -17,6 +17,8 @@ export interface AdviceStep {
   readonly forNextTime?: true;
   /** Set if the step is about future logs. For a short paste it is left out, since existing logs come first. */
   readonly needsNewLogs?: true;
+  /** Set if the step asks for files that `log-lens collect` fetches. The first such step gets that command. */
+  readonly asksForLogs?: true;
   /** Whether the step starts or restarts its servers. */
   readonly isStart?: boolean;
   /** Set on the comparison of the servers' data. Whatever can lose data comes after it. */
@@ -45,6 +47,10 @@ export type Advice = (deployment: Deployment, servers: readonly Server[]) => Ste
 
 /** Builds a step that only asks what ran just before. */
 export const askWhatRan = (text: string): AdviceStep => ({ text, asksWhatRan: true });
+
+/** Builds a step that asks for missing logs, if any are missing. */
+export const askForLogs = (text: string | undefined): AdviceStep | undefined =>
+  text === undefined ? undefined : { text, asksForLogs: true };
 
 export function flatSteps(steps: Steps): AdviceStep[] {
   if (!steps) return [];

@@ -7,7 +7,6 @@
 # host's ZooKeeper. It leaves out keys, keytabs, JAAS files and environments, and znodes without --data.
 # Passwords are masked in configuration, JVM arguments and crash reports. LOGS ARE NOT MASKED.
 # The last member, collected.txt, lists what is missing. Without it, the archive is incomplete.
-#
 # To review it, begin with "main" at the end. Every file passes through "add_file" in part 2.
 
 set -fu # Names are never expanded as wildcards. There is no -e, so that one bad file costs no other.
@@ -15,8 +14,7 @@ unset TZ && export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
 NL='
 '
 IFS=$NL # Lists have one item on each line, so paths may contain spaces.
-MAX_BYTES=4294967296
-MAX_GAPS=200
+MAX_BYTES=4294967296 MAX_NOTES=200
 SERVER_CLASS='org\.apache\.[a-z.]*\.(QuorumPeerMain|ZooKeeperServerMain|HQuorumPeer)'
 
 fail() { printf 'log-lens-collect: %s\n' "$1" >&2; exit 2; }
@@ -28,12 +26,10 @@ absolute() { case $1 in /*) printf '%s\n' "$1" ;; ?*) printf '%s\n' "${cwd%/}/$1
 briefly() { if timeout 5 true; then timeout 5 "$@"; else "$@"; fi; }
 
 # Succeeds once for each text.
-is_new() {
-  case $seen in *"$NL$1$NL"*) return 1 ;; esac
-  seen=$seen$1$NL
-}
+is_new() { case $seen in *"$NL$1$NL"*) false ;; *) seen=$seen$1$NL ;; esac }
 
-# KIND [SUBJECT]. Notes what is missing.
+# KEY VALUE, and KIND [SUBJECT]. They note what was found and what is missing, for collected.txt.
+fact() { is_new "fact $*" && facts="$facts$1: $2$NL"; }
 gap() { is_new "gap $*" && gaps="${gaps}gap: $1${2:+ $2}$NL"; }
 
 # Tests a path, and notes a gap if permissions hide it.
@@ -41,7 +37,7 @@ can_read() {
   [ -r "$1" ] && return
   nearest=$1
   until [ -e "$nearest" ]; do nearest=$(dirname -- "$nearest") || return; done
-  if [ -e "$1" ] || [ ! -x "$nearest" ]; then gap unreadable "$1"; fi
+  if [ -e "$1" ] || [ ! -x "$nearest" ]; then gap unreadable "${1%/}"; fi
   return 1
 }
 
@@ -138,6 +134,7 @@ add_file() {
 copy_input() {
   measured=$(stat -Lc '%s %Y' /proc/self/fd/0) || return
   logs=$((logs + 1))
+  $is_server_done && fact other-folder "${1%/*}"
   write_member "$1" "${measured% *}" "${measured#* }" cat
 }
 
@@ -235,7 +232,7 @@ follow() {
     -Xlog:*:*) add_log "$(absolute "$(printf '%s\n' "$1" | cut -d: -f3 | sed 's/^file=//; s/"//g')")" ;;
     -XX:ErrorFile=/*) add_crash_reports "${value%/*}/" ;;
     -Dlog4j*.configuration*=* | -Dlogback.configurationFile=*) add_logging "$(absolute "${value#file:}")" ;;
-    -Duser.timezone=*) server_zone=$value ;;
+    -Duser.timezone=*) fact server-zone "$value" ;;
     ZOOCFGDIR=/*) add_config "$value/zoo.cfg" ;;
     -* | *=*) ;;
     */bin/zkServer.sh | */bin/zookeeper-server-start*) homes=$homes${1%/bin/*}$NL ;;
@@ -271,6 +268,7 @@ add_running_servers() {
     arguments=$(tr '\000' '\n' <"/proc/$pid/cmdline")
     case ${arguments%%"$NL"*} in *java) ;; *) continue ;; esac
     printf '%s\n' "$arguments" | grep -qxE "$SERVER_CLASS" || continue
+    fact server-process "$pid"
     write_text "jvm-$pid.args" "$(printf '%s\n' "$arguments" | mask)"
     add_open_logs "$pid"
     if root=$(inode "/proc/$pid/root") && [ "$root" != "$(inode /)" ]; then
@@ -351,18 +349,20 @@ describe_host() {
   zone=$(readlink /etc/localtime || cat /etc/timezone)
   addresses=$(ip -o addr | awk '$2 != "lo" { sub("/.*", "", $4); printf " %s", $4 }')
   printf '%s\n' 'log-lens collect 1' "host: $host" "addresses:$addresses" "date: $(date +%FT%T%z)" \
-    "zone: ${zone##*zoneinfo/}" ${server_zone:+"server-zone: $server_zone"} "user: $(id -un)" "since: $since"
-  printf %s "$gaps" | awk -v max=$MAX_GAPS 'NR <= max; END { if (NR > max) print "gap: more " (NR - max) }'
-  echo end
+    "zone: ${zone##*zoneinfo/}" "user: $(id -un)" "since: $since"
+  printf %s "$facts" | head -n $MAX_NOTES
+  printf %s "$gaps" | awk -v max=$MAX_NOTES 'NR <= max; END { if (NR > max) print "gap: more " (NR - max); print "end" }'
 }
 
 write_archive() {
-  host=$(uname -n) now=$(date +%s) seen=$NL gaps='' logs=0
-  config_folder='' homes='' server_zone='' client_ports='2181 2281' lacks_server_log=false
+  host=$(uname -n) now=$(date +%s) seen=$NL facts='' gaps='' logs=0 is_server_done=false
+  config_folder='' homes='' client_ports='2181 2281' lacks_server_log=false
   [ "$(id -u)" = 0 ] || gap not-root
   add_running_servers
   [ -n "$config_folder" ] || add_installed_servers
-  if [ -n "$config_folder" ] && [ "$logs" = 0 ]; then lacks_server_log=true && gap no-server-log; fi
+  if [ -n "$config_folder" ] && [ "$logs" = 0 ]; then lacks_server_log=true; fi
+  case $gaps in *unreadable*) ;; *) $lacks_server_log && gap no-server-log ;; esac
+  is_server_done=true
   for client in $(find_clients); do add_open_logs "$client"; done
   add_requested
   [ -n "$config_folder" ] || [ "$logs" -gt 0 ] || gap no-program

@@ -42,8 +42,15 @@ export interface Manifest {
   readonly zone?: string | undefined;
   /** The time zone on the server's command line. */
   readonly serverZone?: string | undefined;
+  /** How many servers were running. */
+  readonly servers: number;
+  /** The folders of the logs that were not found through a server. */
+  readonly otherFolders: readonly string[];
   readonly gaps: readonly Gap[];
 }
+
+/** A manifest, and the folder that it is in. */
+export type Collection = Manifest & { readonly folder: string };
 
 const isGapKind = (kind: string): kind is Gap['kind'] => Object.hasOwn(GAP_TEXTS, kind);
 
@@ -58,6 +65,8 @@ export function parseManifest(text: string): Manifest | undefined {
     date: valuesOf('date')[0],
     zone: valuesOf('zone')[0],
     serverZone: valuesOf('server-zone')[0],
+    servers: valuesOf('server-process').length,
+    otherFolders: valuesOf('other-folder'),
     gaps: valuesOf('gap').flatMap((gap) => {
       const [kind = ''] = gap.split(' ', 1);
       return isGapKind(kind) ? { kind, subject: gap.slice(kind.length + 1, 300) } : [];

@@ -5,6 +5,7 @@ import type { UnreadFile } from '../../protocol/unread.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
 const LOG_FILE_NAME = /[^/]\.(?:log|out)\b[^/]*$/;
+const TAR_NAME = /\.(?:tar\.gz|tgz)$/;
 
 /** Lists the files that look like logs, archives or supported data but were not read, with the reasons. */
 export const listUnreadFiles = (snapshot: Snapshot): UnreadFile[] =>
@@ -46,6 +47,12 @@ export function unreadAmong(
     ({ uri, problem, isKnown, looksLikeLog = isKnown ?? LOG_FILE_NAME.test(uri) }) =>
       problem === 'unreadable' || (looksLikeLog && (isKnown ?? !isNote(uri))),
   );
-  const all = [...leftOut, ...[...unread, ...named].map(asUnread)];
+  const falseArchives = files
+    .filter(
+      ({ uri, problem, isKnown, genericLog, attachment }) =>
+        problem === 'foreign' && !(isKnown ?? genericLog ?? attachment) && TAR_NAME.test(uri),
+    )
+    .map(({ uri }) => ({ uri, reason: t('the file is empty, or does not begin like an archive') }));
+  const all = [...falseArchives, ...leftOut, ...[...unread, ...named].map(asUnread)];
   return [...new Map(all.map((file) => [file.uri, file])).values()].sort((a, b) => (a.uri < b.uri ? -1 : 1));
 }

@@ -10,6 +10,7 @@ import { type Clock, localClock, utcClock, type ZoneSource } from '../../log/clo
 import { addTo, listsBy } from '../../log/listsBy.ts';
 import { systemZone } from '../../log/zone.ts';
 import { Yielder } from '../../reading/yielder.ts';
+import { collectedZone } from '../collections.ts';
 import { isGeneric, nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import { type Settings, settingOfLog } from '../settings.ts';
 import { checkBorrowedZones } from './checkZones.ts';
@@ -27,7 +28,7 @@ export type ServerOfLog = ReadonlyMap<string, string>;
  * 1. The log's own timestamps.
  * 2. The setting for the server or file, or else a message that shows UTC.
  * 3. Another log of the same server that has a UTC offset, preferably one that the server process wrote. The
- * folders or `nodes` identify the server.
+ * folders or `nodes` identify the server. Without one, the time zone in `collected.txt`.
  * 4. The offset in another program's log on its host, among `logs` or `otherLogs`.
  * 5. The offset that the other servers' logs agree on, or else the other hosts' logs.
  * 6. This machine's time zone.
@@ -121,8 +122,11 @@ function zoneOf(
     evidence.stated(log) ??
     (log.quoted ? undefined : evidence.inFile(log)) ??
     log.fromNeighbours?.zone ??
+    // A syslog has the time zone of its host, whatever a JVM there uses.
+    (log.dialect.isYearless && isFromOtherProgram(log) ? collectedZone(log) : undefined) ??
     evidence.fromSameServer(log) ??
     evidence.nearby(log) ??
+    collectedZone(log) ??
     evidence.hosts.onHost(log) ??
     evidence.commonOffset ??
     evidence.hosts.onSite(log) ??

@@ -4,6 +4,7 @@ import { isGeneric, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { otherProgramsIn } from '../../grouping/hostWords.ts';
 import { cachedByText, cachedByArguments } from '../../log/cached.ts';
+import { isCollectedFromServer } from '../collections.ts';
 import { hostsOfProgramFolders } from './programFolders.ts';
 import { statedNames, type StatingFile } from './stated.ts';
 
@@ -46,7 +47,7 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
     const folder = serverFolderOf(path);
     const isOtherJvm =
       dialect.hasPauses && !folders.get(folder) && !/zookeeper|zk/i.test(basename(folder) + basename(path));
-    const statedName = isOtherJvm && !log.stated ? undefined : stated.get(log);
+    const statedName = isOtherJvm && !log.stated && !isCollectedFromServer(log) ? undefined : stated.get(log);
     if (statedName) {
       names.set(path, statedName);
       continue;

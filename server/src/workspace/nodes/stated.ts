@@ -9,8 +9,9 @@ import { cachedByArguments, cachedByText } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Stated } from '../../log/wrapping.ts';
 import { BUNDLE_EXTENSION } from '../../protocol/documentUris.ts';
+import { collectionFinder } from '../collections.ts';
 
-export type StatingFile = Pick<LogFile, 'path' | 'stated' | 'sharedFile'>;
+export type StatingFile = Pick<LogFile, 'path' | 'stated' | 'sharedFile' | 'collection'>;
 type StatingLog = StatingFile & Pick<LogFile, 'dialect'>;
 
 /** Returns the path of the file that holds a log. Logs that only their place in a file tells apart keep their own. */
@@ -45,6 +46,12 @@ function inArchive(path = ''): Stated | undefined {
   return host ? { host, file: withSlashes(path.slice(end + 2)) } : undefined;
 }
 
+/** Several servers on one host are told apart by their folders instead. */
+const inCollection = (path: string, collection: LogFile['collection']): Stated | undefined =>
+  collection?.host && collection.servers <= 1
+    ? { host: collection.host, file: withSlashes(path.slice(collection.folder.length + 1)) }
+    : undefined;
+
 /** Whether there are several hosts' archives, none with more than one server. */
 function areArchivesOfHosts(servers: readonly StatingFile[]): boolean {
   const byHost = listsBy(servers, (log) => inArchive(filePathOf(log))?.host);
@@ -58,13 +65,16 @@ function areArchivesOfHosts(servers: readonly StatingFile[]): boolean {
 /** Returns a function that says what is stated about any file that was collected with these logs. */
 export const statedAmong = cachedByArguments((logs: readonly StatingLog[]) => {
   const hasHostArchives = areArchivesOfHosts(logs.filter(({ dialect }) => dialect.catalogue));
+  const collectionOf = collectionFinder(logs.flatMap(({ collection }) => collection ?? []));
   return (file: StatingFile): Stated | undefined => {
     const [{ stated }, path = ''] = [file, filePathOf(file)];
     if (stated?.host) return stated.isHostname ? { ...stated, host: withoutDomain(stated.host) } : stated;
     const container = inContainerPath(path);
     const program = stated?.program ?? container.program;
     if (container.program) return { host: container.host || program, program };
-    const archive = hasHostArchives ? inArchive(path) : undefined;
+    const archive =
+      inCollection(path, file.collection ?? collectionOf(path)) ??
+      (hasHostArchives ? inArchive(path) : undefined);
     return archive ? { ...archive, ...(program && { program }) } : stated;
   };
 });

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { addServerLogs } from '../../../advice/clients.ts';
+import { type AdviceStep, askForLogs } from '../../../advice/step.ts';
 import { hasSystemLog } from '../../../facts/attachments/attachments.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import type { Span } from '../../../log/instant.ts';
@@ -9,15 +10,15 @@ export function serverLogStep(
   { from, to }: Span,
   cluster: Cluster,
   request = addServerLogs(),
-): string | undefined {
+): AdviceStep | string | undefined {
   const { servers, size, span } = cluster;
-  if (!span || servers.length === 0) return request;
+  if (!span || servers.length === 0) return askForLogs(request);
   if (span.from > to || from > span.to)
     return t(
       "The servers' logs have no line from that time. Check whether ZooKeeper was running then, and whether a log file is missing.",
     );
-  if (servers.length < size) return t("Add the other servers' logs of the same time.");
+  if (servers.length < size) return askForLogs(t("Add the other servers' logs of the same time."));
   return servers.every((server) => hasSystemLog(server, cluster))
     ? undefined
-    : t("Add the system logs of the servers' hosts, and the log of any proxy.");
+    : askForLogs(t("Add the system logs of the servers' hosts, and the log of any proxy."));
 }

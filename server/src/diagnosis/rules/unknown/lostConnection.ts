@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { enablePauseMonitor, recordNextTime } from '../../../advice/collect.ts';
-import { sentences } from '../../../advice/step.ts';
+import { askForLogs, sentences } from '../../../advice/step.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { exceptionTexts, readException } from '../../../zookeeper/exceptions/readException.ts';
 import { askForFiles, isLogUncollected } from '../../../facts/attachments/missingFiles.ts';
@@ -59,15 +59,17 @@ export const lostConnection: Rule = {
       ...(detail && { detail }),
       fix: (deployment) => [
         check,
-        involved.some(({ isUnnamed, myid }) => isUnnamed && myid === undefined) && involved.length > 1
-          ? t('Add the complete server logs and the GC logs of both ends for that time.')
-          : cluster.coverage.isSparse && !isLeader && !peers.some(isOtherEnd)
-            ? t('Add the complete server log and the GC log of {0} and of the leader.', serverName(server))
-            : askForFiles(involved, 'gc', {
-                outage,
-                cluster,
-                hasUnknownPeers: involved.length === 1 && cluster.servers.length < 2,
-              }),
+        askForLogs(
+          involved.some(({ isUnnamed, myid }) => isUnnamed && myid === undefined) && involved.length > 1
+            ? t('Add the complete server logs and the GC logs of both ends for that time.')
+            : cluster.coverage.isSparse && !isLeader && !peers.some(isOtherEnd)
+              ? t('Add the complete server log and the GC log of {0} and of the leader.', serverName(server))
+              : askForFiles(involved, 'gc', {
+                  outage,
+                  cluster,
+                  hasUnknownPeers: involved.length === 1 && cluster.servers.length < 2,
+                }),
+        ),
         !isLogUncollected(involved, outage, cluster) && enablePauseMonitor(deployment, involved),
         recordNextTime(deployment, involved),
       ],

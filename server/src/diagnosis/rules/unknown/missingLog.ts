@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { recordNextTime } from '../../../advice/collect.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
+import { askForLogs } from '../../../advice/step.ts';
 import { askForFiles, isLogUncollected } from '../../../facts/attachments/missingFiles.ts';
 import {
   isAnonymous,
@@ -46,7 +47,7 @@ export const missingLog: Rule = {
       verbPhrase,
       ...(isEffect ? { isEffect } : { text: withLogState(verbPhrase, server) }),
       fix: (deployment) => [
-        askForFiles([server], 'gc', { outage, cluster }),
+        askForLogs(askForFiles([server], 'gc', { outage, cluster })),
         (outage.isOpen === true || !isLogUncollected([server], outage, cluster)) &&
           checkKernelLog(
             t('Check zookeeper.out and dmesg on {0} for a crash, a kill or a hung disk.', name),

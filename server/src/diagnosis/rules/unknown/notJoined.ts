@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { checkServing } from '../../../advice/restart.ts';
+import { askForLogs } from '../../../advice/step.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { messagesSinceLastJoin } from '../../../facts/excerpts/shortExcerpts.ts';
@@ -36,11 +37,13 @@ export const notJoined: ExcerptRule = {
       servers: [server],
       label: t('Did not join'),
       fix: () => [
-        askForFiles(servers.length > 0 ? servers : [server], 'config', {
-          outage,
-          cluster,
-          hasUnknownPeers: servers.length < 2,
-        }),
+        askForLogs(
+          askForFiles(servers.length > 0 ? servers : [server], 'config', {
+            outage,
+            cluster,
+            hasUnknownPeers: servers.length < 2,
+          }),
+        ),
         t('Check that {0} can reach the quorum and election ports in its server.N lines.', name),
         bugs,
       ],

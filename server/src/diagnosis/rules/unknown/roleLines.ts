@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
+import { askForLogs, sentences } from '../../../advice/step.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -81,7 +81,8 @@ function findingOf(outage: ServerOutage, cluster: Cluster, label: string, verbPh
     label,
     verbPhrase,
     ...(detail && { detail }),
-    fix: () => askForFiles(servers, 'gc', { outage, cluster, hasUnknownPeers: servers.length < 2 }),
+    fix: () =>
+      askForLogs(askForFiles(servers, 'gc', { outage, cluster, hasUnknownPeers: servers.length < 2 })),
     evidence: [
       asEvidence(
         line === undefined ? undefined : { uri, line },

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { addServerLogs, checkProxies, lacksGcLog } from '../../../advice/clients.ts';
+import { askForLogs } from '../../../advice/step.ts';
 import { expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import type { Rule } from '../../rule.ts';
 import { serverLogStep } from '../clientLog/serverLogStep.ts';
@@ -25,9 +26,11 @@ export const unknownDisruption: Rule = {
             serverLogStep(disruption, cluster),
             checkProxies(),
           ]
-        : lacksGcLog(disruption.client)
-          ? t("Add the servers' logs and the client's GC log.")
-          : addServerLogs(),
+        : askForLogs(
+            lacksGcLog(disruption.client)
+              ? t("Add the servers' logs and the client's GC log.")
+              : addServerLogs(),
+          ),
     evidence: [lossEvidence(disruption), expiryEvidence(disruption)],
   }),
 };

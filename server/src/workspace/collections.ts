@@ -1,0 +1,91 @@
+// Applies each `collected.txt` to the files beside and below it.
+import { basename, dirname, join, sep } from 'node:path';
+import { t } from '@vscode/l10n';
+import { ownerOf } from '../files/archives/bundleName.ts';
+import { foldersFrom } from '../files/genericFolder.ts';
+import { isFromOtherProgram, type LogFile, type Unusable } from '../files/logFile.ts';
+import { withoutDomain } from '../grouping/hostWords.ts';
+import { cached } from '../log/cached.ts';
+import type { Clock, ZoneSource } from '../log/clock.ts';
+import { canonicalZone, offsetMinutes } from '../log/zone.ts';
+import { type Collection, describeGaps, type Gap, MANIFEST_NAME } from '../zookeeper/collection.ts';
+
+/** Returns a function that finds the innermost collection of a path. */
+export function collectionFinder(
+  collections: readonly Collection[],
+): (path?: string) => Collection | undefined {
+  const byFolder = new Map(collections.map((collection) => [collection.folder, collection]));
+  return (path) =>
+    byFolder.size === 0 || path === undefined
+      ? undefined
+      : byFolder.get(foldersFrom(dirname(path)).find((folder) => byFolder.has(folder)) ?? '');
+}
+
+/** Sets `collection` on logs. They are not copied, because what was read from a log is cached by its identity. */
+export function markCollected(logs: readonly LogFile[], files: readonly Unusable[]): void {
+  const collections = collectionsAmong(files);
+  if (collections.length === 0) return;
+  const collectionOf = collectionFinder(collections);
+  for (const log of logs) {
+    const found = collectionOf(log.path);
+    if (found) log.collection = found;
+  }
+}
+
+function collectionsAmong(files: readonly Unusable[]): Collection[] {
+  const all = files.flatMap(({ manifest }) =>
+    manifest ? { ...manifest, host: manifest.host && withoutDomain(manifest.host) } : [],
+  );
+  // Clones share their name, but their archives have the names that the user typed.
+  return all.map((collection) => {
+    const { host, folder } = collection;
+    const isShared =
+      host?.startsWith('localhost') || all.some((other) => other !== collection && other.host === host);
+    return host && isShared && dirname(folder).endsWith('!')
+      ? { ...collection, host: ownerOf(dirname(folder)) }
+      : collection;
+  });
+}
+
+/** Names the logs that could not be collected, and how to get them. */
+export function gapNotes(files: readonly Unusable[], logs: readonly LogFile[]): string[] {
+  const lacksLog = ({ kind, subject }: Gap, folder: string): boolean =>
+    kind === 'no-server-log'
+      ? !logs.some(({ collection, dialect }) => dialect.catalogue && collection?.folder === folder)
+      : kind !== 'secret' && kind !== 'no-answer' && !subject.includes('-events.json');
+  return describeGaps(
+    collectionsAmong(files).map(({ host, folder, gaps }) => ({
+      name: host ?? basename(folder),
+      gaps: gaps.filter((gap) => lacksLog(gap, folder)),
+    })),
+  );
+}
+
+/** Whether the collecting script found a log through a server's process or settings. */
+export const isCollectedFromServer = ({
+  path = '',
+  collection,
+}: Pick<LogFile, 'path' | 'collection'>): boolean =>
+  collection?.otherFolders.every((other) => !path.startsWith(join(collection.folder, other, sep))) ?? false;
+
+const zonesOf = cached(({ zone = '', serverZone, date = '' }: Collection) => {
+  const [at, named] = [Date.parse(date), canonicalZone(zone)];
+  const offset = Number.isNaN(at) ? undefined : canonicalZone(date.slice(-5));
+  // /etc/timezone can be out of date.
+  const ofHost = named && offset && offsetMinutes(named, at) === offsetMinutes(offset, at) ? named : offset;
+  return { ofHost, ofServer: serverZone ? canonicalZone(serverZone) : ofHost };
+});
+
+/** Returns the time zone of a log's host, or that on the command line of its server. */
+export function collectedZone(log: LogFile): (ZoneSource & Pick<Clock, 'isFromHost'>) | undefined {
+  const { collection, dialect } = log;
+  const isOther = isFromOtherProgram(log);
+  const name = collection && zonesOf(collection)[isOther ? 'ofHost' : 'ofServer'];
+  if (!collection || name === undefined) return undefined;
+  // Applications and containers often write UTC on any host.
+  const assumed = isOther ? !dialect.isYearless : collection.gaps.some(({ kind }) => kind === 'container');
+  const reason = assumed
+    ? t('assumed, because {0} uses it', collection.host ?? MANIFEST_NAME)
+    : t('from {0}', MANIFEST_NAME);
+  return { name, reason, assumed, isFromHost: true };
+}
