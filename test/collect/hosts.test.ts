@@ -61,7 +61,10 @@ describe('collecting from hosts', NEEDS_SHELL, () => {
 
   it('sends only the quoted options and the script, so no password', async () => {
     const { folder } = await collect(['zk1', '--sudo', '--add', '/a b', '--add', "/it's $HOME", '--data']);
-    assert.match(readFileSync(folder.at('arguments'), 'utf8'), /^-T .* -- zk1 sudo -n sh -s log-lens-collect\n$/);
+    assert.match(
+      readFileSync(folder.at('arguments'), 'utf8'),
+      /^-T .* -- zk1 sudo -n sh -s log-lens-collect\n$/,
+    );
     const script = readFileSync(new URL('../../server/src/collect/collect.sh', import.meta.url), 'utf8');
     assert.equal(
       readFileSync(folder.at('input-zk1'), 'utf8').replace(/^echo .* EXIT; /, ''),
@@ -82,20 +85,27 @@ describe('collecting from hosts', NEEDS_SHELL, () => {
   });
 
   it('goes on past failed hosts, and keeps nothing incomplete', async () => {
-    const { code, out, folder } = await collect(['down', 'cut', 'damaged', 'unfinished', 'restricted', 'zk1']);
+    const { code, out, folder } = await collect([
+      'down',
+      'cut',
+      'damaged',
+      'unfinished',
+      'restricted',
+      'zk1',
+    ]);
     assert.equal(code, 1);
     assert.match(readFileSync(folder.at('arguments'), 'utf8'), /-o ConnectTimeout=\d/);
     assert.match(out, /down: ssh: Connection {2}timed out/);
     assert.deepEqual(out.match(/\w+(?=: The archive arrived incomplete)/g), ['cut', 'damaged', 'unfinished']);
     assert.match(out, /restricted: The login did not run the script/);
-    assert.deepEqual(readdirSync(folder.at('out')), ['zk1.tar.gz']);
+    assert.deepEqual(readdirSync(folder.at('out')).sort(), ['.log-lens', 'zk1.tar.gz']);
   });
 
   it('keeps the finished hosts when cancelled', async () => {
     const { code, out, folder } = await collect(['zk1', 'slow']);
     assert.equal(code, 130);
     assert.match(out, /slow: Cancelled/);
-    assert.deepEqual(readdirSync(folder.at('out')), ['zk1.tar.gz']);
+    assert.deepEqual(readdirSync(folder.at('out')).sort(), ['.log-lens', 'zk1.tar.gz']);
   });
 
   it('overwrites nothing', async () => {

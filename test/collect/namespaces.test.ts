@@ -78,6 +78,6 @@ describe('collecting from namespaces', needsKubectl(), () => {
     assert.match(result.out, /empty: No pod was found/);
     assert.match(result.out, /denied access to node-events\.json/);
     assert.match(result.out, /no longer has deleted\/zk\.log, pruned\/zk\.previous\.log/);
-    assert.deepEqual(readdirSync(result.folder.at('out')), ['shop']);
+    assert.deepEqual(readdirSync(result.folder.at('out')).sort(), ['.log-lens', 'shop']);
   });
 });

@@ -17,8 +17,9 @@ const SHUTDOWN_LIMIT_MS = 15_000;
  * @param {object} [options]
  * @param {boolean} [options.latest] the newest VS Code instead of the oldest supported one
  * @param {string} [options.extension] the folder or .vsix of the extension; defaults to the project
+ * @param {Record<string, string | undefined>} [options.env] changes to the server's environment
  */
-export async function startEditorHost({ latest = false, extension = projectRoot } = {}) {
+export async function startEditorHost({ latest = false, extension = projectRoot, env } = {}) {
   const runFolder = createRunFolder();
   const dataFolder = path.join(runFolder, 'data');
   const inUserData = (name) => path.join(dataFolder, 'data/User', name);
@@ -31,7 +32,7 @@ export async function startEditorHost({ latest = false, extension = projectRoot 
   };
   try {
     const installed = await ensureVsCodeServer(latest ? 'latest' : '1.100');
-    server = await startServer({ server: installed, runFolder, dataFolder, extensions: [extension] });
+    server = await startServer({ server: installed, runFolder, dataFolder, extensions: [extension], env });
     context = (await openPage(runFolder)).context();
   } catch (error) {
     await stop();

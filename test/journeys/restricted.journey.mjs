@@ -24,4 +24,7 @@ export default async (open) => {
     assert.ok((await workbench.pickItems()).length > 5);
   });
   await workbench.screenshot('restricted');
+  await workbench.press('Escape');
+  await workbench.runCommand('Collect Logs…');
+  await workbench.page.locator('.notification-toast', { hasText: 'needs a trusted window' }).waitFor();
 };

@@ -14,7 +14,7 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
  * Runs the end-to-end UI tests, test/journeys/*.journey.mjs, one after another. Each exports a `name` and a
- * default function, which gets `open` from windows.mjs.
+ * default function, which gets `open` from windows.mjs, and `{ latest }`.
  * @param {object} [options]
  * @param {boolean} [options.latest] in the newest VS Code instead of the oldest supported one
  * @param {string[]} [options.files] only these, as paths from the project root
@@ -42,7 +42,7 @@ async function runAll({ latest = false, files, only = '' }) {
   for (const file of inRunningOrder(names)) {
     const journey = await import(pathToFileURL(path.join(journeysFolder, file)).href);
     const started = Date.now();
-    const failure = await runJourney(journey, path.basename(file, '.journey.mjs'), windows);
+    const failure = await runJourney(journey, path.basename(file, '.journey.mjs'), windows, latest);
     console.log(`  ${failure ? '✘' : '✔'} ${journey.name} (${((Date.now() - started) / 1000).toFixed(1)} s)`);
     result[failure ? 'failed' : 'passed']++;
     if (!failure) continue;
@@ -68,14 +68,14 @@ function inRunningOrder(names) {
 }
 
 /** @returns {Promise<Error | undefined>} the error, if the journey failed */
-async function runJourney(journey, fileName, windows) {
+async function runJourney(journey, fileName, windows, latest) {
   let timer;
   const timeout = new Promise((_, reject) => {
     const message = `${journey.name} did not end within ${journeyLimitMs / 1000} s`;
     timer = setTimeout(() => reject(new Error(message)), journeyLimitMs);
   });
   try {
-    await Promise.race([journey.default(windows.open), timeout]);
+    await Promise.race([journey.default(windows.open, { latest }), timeout]);
     await windows.close();
     return undefined;
   } catch (error) {

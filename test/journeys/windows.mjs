@@ -11,6 +11,7 @@ export class Windows {
   #host;
   /** The extension that is installed in the host. Undefined if the host runs this project's working copy. */
   #extension;
+  #env;
   /** @type {import('./workbench.mjs').Workbench | undefined} */
   current;
 
@@ -19,11 +20,12 @@ export class Windows {
     this.#latest = latest;
   }
 
-  /** Replaces the current window with a new one. Takes the options of `openWindow`, and `extension`. */
-  open = async ({ extension, ...options } = {}) => {
-    await (extension === this.#extension ? this.close() : this.stop());
+  /** Replaces the current window with a new one. Takes the options of `openWindow`, `extension` and `env`. */
+  open = async ({ extension, env, ...options } = {}) => {
+    await (extension === this.#extension && env === this.#env ? this.close() : this.stop());
     this.#extension = extension;
-    this.#host ??= await startEditorHost({ latest: this.#latest, extension });
+    this.#env = env;
+    this.#host ??= await startEditorHost({ latest: this.#latest, extension, env });
     this.current = await openWindow(this.#host, options);
     return this.current;
   };

@@ -1,7 +1,16 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { COLLECT_ARGUMENTS, isCollectRange, isKubernetesName, isSshTarget } from '#protocol';
+import {
+  COLLECT_ARGUMENTS,
+  COLLECTION_MARKER,
+  isCollectRange,
+  isKubernetesName,
+  isSshTarget,
+} from '#protocol';
 import type { Services } from '../services.ts';
+import { SHOW_INCIDENTS } from './ids.ts';
+
+const CHECKED_KEY = 'logLens.checkedForCollection';
 
 /** Runs "Collect Logs…". It takes no arguments and reads no settings, so only a person can name a target. */
 export async function collectLogs({ dist }: Services): Promise<void> {
@@ -16,6 +25,14 @@ export async function collectLogs({ dist }: Services): Promise<void> {
     await vscode.commands.executeCommand('vscode.openFolder', folder, {
       forceNewWindow: vscode.workspace.workspaceFolders !== undefined,
     });
+}
+
+/** Shows the incidents when a collected folder is opened for the first time. */
+export async function showNewCollection(state: vscode.Memento): Promise<void> {
+  if (state.get(CHECKED_KEY)) return;
+  void state.update(CHECKED_KEY, true);
+  const markers = await vscode.workspace.findFiles(COLLECTION_MARKER, null, 1);
+  if (markers.length > 0) await vscode.commands.executeCommand(SHOW_INCIDENTS);
 }
 
 async function explainTrust(): Promise<void> {

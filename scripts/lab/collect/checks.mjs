@@ -96,7 +96,7 @@ export const checks = {
     const out = await operator.output('timeout 100 log-lens collect zk1 zk2 --sudo --output dropped', 1);
     await ensemble.server(1).runOrThrow('/run/iptables -F');
     assert.match(out, /zk1: .*timed out/);
-    assert.deepEqual(operator.list('dropped'), ['zk2.tar.gz']);
+    assert.deepEqual(operator.list('dropped'), ['.log-lens', 'zk2.tar.gz']);
   },
 
   async 'added-paths'(operator, ensemble) {

@@ -10,3 +10,6 @@ export const isCollectRange = (text: string): boolean => /^[1-9]\d{0,4}[dhm]$/.t
 
 /** The variable in which the editor passes the arguments, as JSON in base64, so that nothing expands them. */
 export const COLLECT_ARGUMENTS = 'LOG_LENS_COLLECT';
+
+/** An empty file that starts the extension in a collected folder, whose archives can have any name. */
+export const COLLECTION_MARKER = '.log-lens';

@@ -1,11 +1,13 @@
+import { join } from 'node:path';
 import { t } from '@vscode/l10n';
 import type { Job, Outcome } from '../collect/job.ts';
 import { collectNamespace, currentContext } from '../collect/kubernetes.ts';
 import { ProgramError } from '../collect/program.ts';
-import { createFolder } from '../collect/save.ts';
+import { createFolder, saveNew } from '../collect/save.ts';
 import { collectHost, quoteWord, readScript } from '../collect/ssh.ts';
 import { fitToWidth } from '../features/render/wrap.ts';
 import { MAX_AUTO_BYTES } from '../files/archives/bundleDiscovery.ts';
+import { COLLECTION_MARKER } from '../protocol/collect.ts';
 import { formatDataSize } from '../protocol/dataSize.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -47,6 +49,8 @@ export async function collect(argv: readonly string[], print: Print, scriptPath?
     if (missing.length > 0) await say('', t('Missing'), ...missing.map((line) => `  ${line}`));
     if (saved === 0) await say('', t('Nothing was collected.'));
     else {
+      // An earlier run may have written it.
+      await saveNew(join(args.folder, COLLECTION_MARKER), '').catch(() => undefined);
       await say(
         '',
         t('Collected {0} of {1} into {2}', saved, outcomes.length, args.folder),

@@ -54,6 +54,7 @@ Server 2 dropped out 4 times. Cause unknown. | 2 Mar to 7 Mar | #2, #5–7
    Went on after | systemctl restart tuned
    Unusual | 8 Mar 15:00: “Follower ping() takes 731” (server 2)
    Next step | Add the complete server log and the GC log of server 2 and of the leader.
+                  $ log-lens collect HOSTS --sudo --since 2d --output more-logs
 Server 3 dropped out twice. Cause unknown. | 3 Mar 10:00 to 10:05 | #3, #4
 Server 1 dropped out. Cause unknown. | 1 Mar 08:00 | #1
 
