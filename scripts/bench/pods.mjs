@@ -17,7 +17,7 @@ import { medianRuns } from './workloads.mjs';
 
 const [SERVERS, BROKERS] = [5, 11];
 const SPAN_MS = 21 * 86_400_000;
-const BROKER_LINE_BYTES = 175;
+const BROKER_LINE_BYTES = 158;
 const TURNS = 400;
 
 /** Creates the lines of a busy broker, which loses its connection and retries at the end. */

@@ -31,17 +31,22 @@ export class SourcePrefix {
   readonly #bytes: Uint8Array;
   /** Where the name of the source ends. Compose pads it to the longest name so far. */
   readonly #nameEnd: number;
+  /** The end of the host, where the prefixes in a file differ most often. */
+  readonly #hostEnd: number;
 
-  constructor(line: string, { source, columnOf }: UnwrappedLine) {
+  constructor(line: string, { source, stated, columnOf }: UnwrappedLine) {
     this.#bytes = new TextEncoder().encode(line.slice(0, columnOf(0)).padEnd(source.length + 1));
     this.#nameEnd = line.indexOf(source) + source.length;
+    const host = stated?.host ?? source;
+    this.#hostEnd = line.indexOf(host) + host.length - 1;
   }
 
   /** Whether the line at `start` is from this source. Undefined if only unwrapping it can tell. */
   isAt(bytes: Uint8Array, start: number): boolean | undefined {
     const own = this.#bytes;
-    for (let at = this.#nameEnd - 1; at >= 0; at--)
-      if (bytes[start + at] !== own[at]) return isPlain(bytes[start]) && isPlain(own[0]) ? false : undefined;
+    let isSame = bytes[start + this.#hostEnd] === own[this.#hostEnd];
+    for (let at = 0; isSame && at < this.#nameEnd; at++) isSame = bytes[start + at] === own[at];
+    if (!isSame) return isPlain(bytes[start]) && isPlain(own[0]) ? false : undefined;
     for (let at = this.#nameEnd; at < own.length; at++)
       if (bytes[start + at] !== own[at]) return isDigit(bytes[start + this.#nameEnd]) ? false : undefined;
     return true;

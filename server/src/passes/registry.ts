@@ -1,5 +1,5 @@
 import { clientLines, clientLinesOfParts } from './clientLines.ts';
-import { indexPass } from './indexLog.ts';
+import { indexOfParts, indexPass } from './indexLog.ts';
 import { warningTimes } from './warningTimes.ts';
 import type { Pass } from './pass.ts';
 import { scanLog } from './scanLog.ts';
@@ -12,6 +12,7 @@ const registered = {
   clientLines,
   clientLinesOfParts,
   index: indexPass,
+  indexOfParts,
   warningTimes,
   scanLog,
   serverFacts,

@@ -28,15 +28,16 @@ export async function dumpsInLog(log: LogFile): Promise<RawLine[][]> {
     const lines = decodeText(bytes)
       .split('\n')
       .map((text, index) => ({ uri: log.uri, line: (timeIndex.lines[block] ?? 0) + index, text }))
-      .filter(({ text }) => log.isOwn?.(text) !== false);
+      .filter(({ text }) => log.isOwn?.(text) !== false)
+      .map((line) => ({ ...line, text: log.dialect.unwrap?.(line.text.trimEnd()).text ?? line.text }));
     const start = lines.findIndex(({ text }) => text.includes(DUMP_START));
-    // A collector may have put a prefix before each line. JSON is not unwrapped.
-    const [prefix = '{'] = lines[start]?.text.split(DUMP_START, 1) ?? [];
-    if (!prefix.startsWith('{'))
+    // A paste keeps its prefix.
+    const margin = lines[start]?.text.indexOf(DUMP_START);
+    if (start >= 0)
       parts.push(
         lines
           .slice(Math.max(0, start - 1))
-          .map((line) => ({ ...line, text: line.text.slice(prefix.length).trimEnd() })),
+          .map((line) => ({ ...line, text: line.text.slice(margin).trimEnd() })),
       );
   }
   return parts;

@@ -130,9 +130,10 @@ async function printedIn(
       const end = records[position + 1]?.line ?? firstLine + section.lines.length;
       const isWarning = weightOf(record.level) >= weightOf('WARN');
       for (let line = record.line + 1; line < end; line++) {
-        const text = section.lines[line - firstLine]?.slice(0, 1_000).trimEnd() ?? '';
-        const isOwn =
-          log.isOwn?.(text) !== false || isAboutUnit(text, section.lines[record.line - firstLine]);
+        const raw = section.lines[line - firstLine]?.trimEnd() ?? '';
+        const isOfUnit = isAboutUnit(raw, section.lines[record.line - firstLine]);
+        const isOwn = isOfUnit || log.isOwn?.(raw) !== false;
+        const text = (isOfUnit ? raw : (log.dialect.unwrap?.(raw).text ?? raw)).slice(0, 1_000).trimEnd();
         if (text !== '' && !(isWarning && STACK_TRACE.test(text)) && isOwn)
           printedLines.push({ uri: log.uri, line, text });
       }

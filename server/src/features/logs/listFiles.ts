@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { isFromOtherProgram, type LogFile, readingProblem } from '../../files/logFile.ts';
+import { fileOf } from '../../files/partAt.ts';
 import type { Clock, TimeDoubt } from '../../log/clock.ts';
 import type { Stamp } from '../../log/instant.ts';
 import type { ListedFile } from '../../protocol/files.ts';
@@ -39,8 +40,10 @@ export async function listFiles(
     const origin = isFromOtherProgram(dated.log) ? originOf(dated.log.uri, snapshot) : undefined;
     if (origin?.host) add(dated.log.uri, { origin: processName(origin) });
   });
+  const filesWithLogs = new Set(logs.map(({ log }) => fileOf(log.uri)));
+  const isListed = (uri: string): boolean => files.has(uri) || filesWithLogs.has(uri);
   for (const { uri } of [...ensemble.roster.files, ...ensemble.roster.attachments])
-    if (!files.has(uri)) add(uri, { use: 'evidence' });
+    if (!isListed(uri)) add(uri, { use: 'evidence' });
   const usualZones = new Set(['UTC', ...logs.map(({ clock }) => clock.zone.name)]);
   for (const [uri, doubt] of await timeDoubts(snapshot)) add(uri, describeTimeDoubt(doubt, usualZones));
   for (const [uri, doubt] of ensemble.roster.doubts) add(uri, { doubts: [doubt] });
@@ -51,7 +54,7 @@ export async function listFiles(
     add(uri, partly ? { doubts: [reason] } : { use: 'unread', doubts: [t('not read: {0}', reason)] });
   for (const uri of snapshot.notes) if (!files.has(uri)) add(uri, { use: 'notes' });
   for (const { uri, reason, convertedUri } of snapshot.nonLogFiles)
-    if (!files.has(uri) && convertedUri === undefined) add(uri, { use: 'ignored', remark: reason });
+    if (!isListed(uri) && convertedUri === undefined) add(uri, { use: 'ignored', remark: reason });
   return [...files.values()]
     .map((file) => ({
       file,

@@ -22,6 +22,7 @@ export function storedTemplateTest(
       (message !== undefined && matches({ ...record, message })) ||
       (hasOwnException && matches({ ...record, fields: {} })) ||
       (dialect?.unwrap !== undefined &&
+        !dialect.catalogue &&
         wrappedMessages(item).some(
           (text) => matches({ ...record, message: text }) || matches({ message: text, fields: {} }),
         ))

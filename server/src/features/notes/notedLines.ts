@@ -4,6 +4,7 @@ import type { OpenTexts } from '../../files/catalogue.ts';
 import { type LogFile, withoutExportedProgram } from '../../files/logFile.ts';
 import { readNotes } from '../../files/notes.ts';
 import { fileOf } from '../../files/partAt.ts';
+import { searchLog } from '../../files/searchLog.ts';
 import { plainText } from '../../log/copiedText.ts';
 import type { NotedLine, NotesParams } from '../../protocol/notes.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
@@ -66,7 +67,9 @@ async function findQuote(entry: NoteEntry, logs: readonly DatedLog[]): Promise<N
   const ranked = logsThatMayQuote(entry, logs).map((dated) => ({ dated, score: similarity(dated) }));
   for (const { dated } of ranked.sort((a, b) => b.score - a.score)) {
     // An unreadable log is reported elsewhere.
-    const line = await lineIn(dated.log, entry).catch(() => undefined);
+    const line = await lineIn(dated.log, entry)
+      .then((found) => found ?? rewrappedLineIn(dated.log, entry))
+      .catch(() => undefined);
     const record = line === undefined ? undefined : await recordOnLine(dated.log, line);
     // A line of a stack trace behind a collector's time may have been noted as a record.
     if (
@@ -104,8 +107,7 @@ async function lineIn(log: LogFile, { line, quote: [first = ''] }: NoteEntry): P
   const text = quotable(first);
   const bytes = new TextEncoder().encode(text);
   const stamp = log.dialect.headerFinder(line).stampAt(bytes, 0, bytes.length);
-  const isQuoted = (other = ''): boolean =>
-    (other === text || withoutExportedProgram(other) === text) && log.isOwn?.(other) !== false;
+  const isQuoted = (other = ''): boolean => other === text && log.isOwn?.(other) !== false;
   if (isQuoted((await quotableLines(log, line, line))[0])) return line;
   const timeIndex = await log.timeIndex();
   for (const index of blocksWhere(timeIndex, (min, max) => min <= stamp && stamp <= max).slice(
@@ -117,4 +119,29 @@ async function lineIn(log: LogFile, { line, quote: [first = ''] }: NoteEntry): P
     if (found >= 0) return from + found;
   }
   return undefined;
+}
+
+/**
+ * Finds a line that was quoted from a converted log whose prefix was different, or which is now read unconverted.
+ * Of equal lines, the one nearest to the linked line wins.
+ */
+async function rewrappedLineIn(
+  log: LogFile,
+  { line, target, quote: [first = ''] }: NoteEntry,
+): Promise<number | undefined> {
+  if (!log.dialect.unwrap || !/(?:!|%21)\//.test(target)) return undefined;
+  const comparable = (text: string): string =>
+    ` ${withoutExportedProgram(quotable(text))}`.replace(/\s+/g, ' ');
+  const quote = comparable(first);
+  const needle = Buffer.from(/\d\d:\d\d:\d\d\S{0,4}|\S{1,12}$/.exec(quote)?.[0] ?? '');
+  let nearest: number | undefined;
+  if (needle.length > 0)
+    await searchLog(log, [needle], (found) => {
+      for (const { bytes = [], line: other } of found) {
+        const text = Buffer.from(bytes).toString();
+        const isNearer = Math.abs(other - line) < Math.abs((nearest ?? Infinity) - line);
+        if (isNearer && log.isOwn?.(text) !== false && comparable(text).endsWith(quote)) nearest = other;
+      }
+    });
+  return nearest;
 }

@@ -28,6 +28,8 @@ export interface LineNormaliser {
   /** A description of the original layout, for display. */
   readonly description: string;
   readonly normalise: (line: string) => NormalisedLine;
+  /** Absent for a paste, whose lines may have any prefix. */
+  readonly unwrap?: LogCollector;
   /** Reads only the timestamp of a line. */
   readonly stampOn: (line: string) => number;
   /** Reads only the level of a header line. */
@@ -57,6 +59,7 @@ export const createNormaliser = (
       : wall - (offset ?? offsetOfLine(wall, collectedAt, usualOffset) ?? 0) * 60_000;
   return {
     description: layout.description,
+    unwrap: collector,
     needsWholeLines: needsWholeLines || layout.needsWholeLines,
     writtenOffset: usualOffset === undefined ? undefined : formatOffset(usualOffset),
     normalise(line) {

@@ -2,11 +2,15 @@ import { LF } from '../../log/ascii.ts';
 import type { Colour } from '../../log/colour.ts';
 import type { Dialect, HeaderFinder, Purpose, Section } from '../../log/format.ts';
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
+import { QuickStamps } from '../../log/quickStamps.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { type NormalisedLine, type LineNormaliser, toOriginalColumns } from './normalise.ts';
 
 /** Everything before the message of a line is within this many bytes. */
 const MAX_HEADER_BYTES = 600;
+/** A line in ZooKeeper's default layout needs no rewriting. */
+const DEFAULT_HEADER =
+  /^[\d-]{10}[ T][\d:]{8},\d{3} \[myid:\d{0,19}\] - [A-Z]{4,5} {1,2}\[.{1,200}?@\d{1,5}\] - /;
 
 /**
  * Adapts `dialect` to another log layout, by first rewriting each line to the layout that it expects.
@@ -14,7 +18,7 @@ const MAX_HEADER_BYTES = 600;
  */
 export function normalisedDialect(dialect: Dialect, name: string, normaliser: LineNormaliser): Dialect {
   const normalise = (line: string): NormalisedLine => normaliser.normalise(line);
-  const { writtenOffset } = normaliser;
+  const { writtenOffset, unwrap, needsWholeLines } = normaliser;
   const base = { ...dialect };
   delete base.headerShape;
   const { sessions, catalogue } = dialect;
@@ -22,7 +26,11 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     ...base,
     name,
     ...(writtenOffset === undefined ? {} : { timeBase: 'utc', writtenOffset }),
-    headerFinder: () => headerFinderOf(normaliser),
+    ...(unwrap && { unwrap }),
+    headerFinder: () =>
+      unwrap && !needsWholeLines
+        ? new QuickStamps(headerFinderOf(normaliser), unwrap)
+        : headerFinderOf(normaliser),
     ...(normaliser.needsWholeLines ? {} : { hasUniformHeaders: true }),
     levelAt(bytes, start, end) {
       const lineFeed = bytes.indexOf(LF, start);
@@ -53,7 +61,10 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     ...(sessions && {
       sessions: {
         texts: sessions.texts.map((search) => ({ ...search, text: withoutSeparator(search.text) })),
-        parseLine: (line) => sessions.parseLine(normalise(line).text),
+        parseLine(line) {
+          const text = unwrap?.(line).text ?? '';
+          return sessions.parseLine(DEFAULT_HEADER.test(text) ? text : normalise(line).text);
+        },
       },
     }),
     ...(catalogue && { catalogue: { ...catalogue, beforeMessage: '' } }),

@@ -122,6 +122,9 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
  * tolerant reading finds more in the text.
  */
 export function asOtherPaste(head: FileHead, detected: Recognised | undefined): Recognised | undefined {
+  // The tolerant reading would take a collector's time for the start of a record.
+  if (detected?.dialect.unwrap && detected.dialect.timeBase === 'utc' && head.lines.some(isKnownClientLine))
+    return detected;
   if (detected && head.isWhole && isOfOtherProgram(head.lines) && !mayHideClient(head, detected.dialect))
     return detected;
   const paste = pasteIn(head);

@@ -1,8 +1,8 @@
-import type { HeaderFinder } from '../../log/format.ts';
+import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { merged } from '../../log/merged.ts';
 import type { ByteSource } from '../source/byteSource.ts';
-import { eachLine } from '../text/lines.ts';
+import { eachLine, type LineVisitor } from '../text/lines.ts';
 import type { TaskControl } from '../yielder.ts';
 
 /**
@@ -59,19 +59,36 @@ export async function buildTimeIndex(
   builder.begin(from.byte, line);
   await eachLine(
     source,
-    (bytes, start, end, offset) => {
-      const stamp = finder.stampAt(bytes, start, end);
-      if (!Number.isNaN(stamp)) {
-        if (offset >= builder.nextBlock) builder.begin(offset, line);
-        if (Number.isFinite(stamp)) builder.add(stamp);
-      } else if (offset >= builder.nextBlock + MAX_GAP_BYTES && finder.isFromOtherLog?.(bytes, start, end)) {
-        builder.begin(offset, line);
-      }
-      line++;
-    },
+    (bytes, start, end, offset) => builder.addLine(finder, bytes, start, end, offset, line++),
     { ...control, from: from.byte },
   );
   return builder.finish(source.size, line);
+}
+
+/**
+ * Builds the indexes of logs whose lines have different prefixes, in one pass over their file. Each equals that of
+ * {@link buildTimeIndex}, and it rejects like that.
+ */
+export async function buildTimeIndexes(
+  source: ByteSource,
+  dialects: readonly Dialect[],
+  control: TaskControl = {},
+): Promise<TimeIndex[]> {
+  const logs = dialects.map((dialect) => ({
+    prefix: dialect.prefix,
+    finder: dialect.headerFinder(),
+    builder: new TimeIndexBuilder(),
+  }));
+  for (const { builder } of logs) builder.begin(0, 0);
+  let line = 0;
+  const visit: LineVisitor = (bytes, start, end, offset) => {
+    for (const { prefix, finder, builder } of logs)
+      if (offset >= builder.nextBlock + MAX_GAP_BYTES || prefix?.isAt(bytes, start) !== false)
+        builder.addLine(finder, bytes, start, end, offset, line);
+    line++;
+  };
+  await eachLine(source, visit, control);
+  return logs.map(({ builder }) => builder.finish(source.size, line));
 }
 
 class TimeIndexBuilder {
@@ -86,7 +103,24 @@ class TimeIndexBuilder {
     this.#rows.push(offset, line, Infinity, -Infinity, 0, 0);
   }
 
-  add(stamp: number): void {
+  addLine(
+    finder: HeaderFinder,
+    bytes: Uint8Array,
+    start: number,
+    end: number,
+    offset: number,
+    line: number,
+  ): void {
+    const stamp = finder.stampAt(bytes, start, end);
+    if (!Number.isNaN(stamp)) {
+      if (offset >= this.nextBlock) this.begin(offset, line);
+      if (Number.isFinite(stamp)) this.#add(stamp);
+    } else if (offset >= this.nextBlock + MAX_GAP_BYTES && finder.isFromOtherLog?.(bytes, start, end)) {
+      this.begin(offset, line);
+    }
+  }
+
+  #add(stamp: number): void {
     const rows = this.#rows;
     const row = this.#row;
     if (stamp < (rows[row + MIN] ?? Infinity)) rows[row + MIN] = stamp;

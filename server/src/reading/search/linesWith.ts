@@ -1,4 +1,5 @@
 import { CR, LF } from '../../log/ascii.ts';
+import type { SourcePrefix } from '../../log/wrapping.ts';
 import {
   AHEAD_BYTES,
   CHUNK_BYTES,
@@ -35,13 +36,15 @@ const LINES_PER_TIME_CHECK = 16;
 /**
  * Visits every line of the source that holds a wanted text, in order, each once. Lines longer than a chunk
  * come in pieces. The visitor gets the read buffer without a copy, which is faster than `findText` if many
- * lines are wanted. Yields every few milliseconds. Rejects with the signal's reason or an I/O error.
+ * lines are wanted. With a `prefix`, the lines of other sources are not searched. Yields every few milliseconds.
+ * Rejects with the signal's reason or an I/O error.
  */
 export async function visitLinesWith(
   source: ByteSource,
   texts: readonly WantedText[],
   visit: (line: LineInChunk) => void | Promise<void>,
   control: TaskControl = {},
+  prefix?: SourcePrefix,
 ): Promise<void> {
   const kernel = takeKernel();
   const { chunk } = kernel;
@@ -56,7 +59,9 @@ export async function visitLinesWith(
     const isEnd = position + read >= source.size;
     chunk.fill(0, filled, filled + AHEAD_BYTES);
     const lastLineFeed = isEnd ? filled - 1 : chunk.subarray(0, filled).lastIndexOf(LF);
-    const length = lastLineFeed < 0 ? filled : lastLineFeed + 1;
+    const used = lastLineFeed < 0 ? filled : lastLineFeed + 1;
+    const { length, starts } = prefix ? emptyOtherLines(chunk, used, prefix) : { length: used, starts: [] };
+    const firstLine = line;
     const offset = position - carriedOver;
     const positions = findMatches(kernel, texts, length);
     let countedUpTo = 0;
@@ -72,7 +77,13 @@ export async function visitLinesWith(
       const stop = lineFeed < 0 ? length : lineFeed;
       const textStart = start + byteOrderMark(chunk, start, stop);
       const last = stop > textStart && chunk[stop - 1] === CR ? stop - 1 : stop;
-      const pending = visit({ bytes: chunk, start: textStart, end: last, offset: offset + start, line });
+      const pending = visit({
+        bytes: chunk,
+        start: textStart,
+        end: last,
+        offset: offset + (starts[line - firstLine] ?? start),
+        line,
+      });
       if (pending) await pending;
       if (++visited % LINES_PER_TIME_CHECK === 0 && performance.now() > yieldAt) {
         await yieldToOthers();
@@ -81,14 +92,35 @@ export async function visitLinesWith(
       }
     }
     line += kernel.countLines(length, countedUpTo);
-    chunk.copyWithin(0, length, filled);
-    carriedOver = filled - length;
+    chunk.copyWithin(0, used, filled);
+    carriedOver = filled - used;
     position += read;
     control.progress?.(position);
     await yieldToOthers();
     yieldAt = performance.now() + MAX_SEARCHING_MS;
   }
   returnKernel(kernel);
+}
+
+/** Reduces the lines of other sources to their line ends. Returns the new length, and where each line began. */
+function emptyOtherLines(
+  chunk: Uint8Array,
+  used: number,
+  prefix: SourcePrefix,
+): { length: number; starts: number[] } {
+  const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, used);
+  const starts: number[] = [];
+  let length = 0;
+  for (let start = 0, end = 0; start < used; start = end) {
+    end = bytes.indexOf(LF, start) + 1 || used;
+    starts.push(start);
+    if (prefix.isAt(chunk, start) === false) chunk[length++] = chunk[end - 1] ?? LF;
+    else {
+      if (length < start) chunk.copyWithin(length, start, end);
+      length += end - start;
+    }
+  }
+  return { length, starts };
 }
 
 /** Finds the wanted texts in the chunk's first `length` bytes, in order. */
