@@ -114,7 +114,7 @@ const isOfClient = (line: string): boolean => CLIENT_MARKS.some((mark) => line.i
  */
 export function asSharedFile(head: FileHead, whole: Recognised | undefined): Recognised | undefined {
   const collector = outerWrapperOf(head.lines);
-  if (!collector) return undefined;
+  if (!collector || (head.mayHideSources && whole)) return undefined;
   const isShared =
     collector === syslogCollector
       ? head.name !== '' && head.lines.some((line) => isOfClient(line) && hasOwnHeader(line))
@@ -137,10 +137,12 @@ const sourcesIn = (lines: readonly string[], collector: LogCollector): Unwrapped
   );
 
 /** Returns what all lines of a file state. A syslog states no program, because others may follow. */
-export function statedIn({ lines }: FileHead, { format }: Recognised): Stated | undefined {
+export function statedIn({ lines, mayHideSources }: FileHead, { format }: Recognised): Stated | undefined {
   const wrapper = outerWrapperOf(lines);
-  if (!wrapper || (wrapper === syslogCollector && format.isGeneric)) return undefined;
-  return structuredClone(only(sourcesIn(lines, wrapper))?.stated);
+  if (format.isGeneric && wrapper === syslogCollector) return undefined;
+  const first = wrapper && only(sourcesIn(lines, wrapper));
+  const mayHaveOthers = mayHideSources && first?.source !== '';
+  return format.isGeneric && mayHaveOthers ? undefined : structuredClone(first?.stated);
 }
 
 /** Adds what a part's lines state. An unknown prefix is taken for a host, which a program or a file may follow. */

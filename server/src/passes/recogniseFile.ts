@@ -23,6 +23,7 @@ import { readTextHead } from '../reading/text/decodeText.ts';
 import { Yielder } from '../reading/yielder.ts';
 import {
   findMarkedLines,
+  findsAllSources,
   linesOf,
   linesOfSources,
   SMALL_BYTES,
@@ -58,7 +59,7 @@ export async function recogniseFile(
 ): Promise<RecognisedFile> {
   const bytes = headBytes ?? (await bytesAt(source, 0, HEAD_BYTES));
   const isWhole = bytes.length === source.size;
-  const head = headOf(name, bytes, isWhole);
+  const head = { ...headOf(name, bytes, isWhole), mayHideSources: !isWhole };
   const first = await withConfiguration(await recogniseQueued(head), path);
   return isWhole ? first : { ...(await searchRest(first, source, bytes)), firstLines: head };
 }
@@ -109,7 +110,11 @@ async function recogniseSources(
   collector: LogCollector,
 ): Promise<RecognisedFile> {
   const marks = [...identifyingTexts(recognitionOf(first)?.format), ...CLIENT_MARKS];
-  const all = recogniseHead({ ...first.head, lines: await linesOfSources(source, collector, marks) });
+  const all = recogniseHead({
+    ...first.head,
+    mayHideSources: !findsAllSources(source, collector),
+    lines: await linesOfSources(source, collector, marks),
+  });
   return [all, first].find(recognitionOf) ?? all;
 }
 
@@ -120,7 +125,9 @@ async function searchForClients(first: RecognisedFile, source: ByteSource): Prom
     wrapper?.(first.head.lines.at(-1) ?? '').stated?.isHostname &&
     (first.head.lines.some((line) => CLIENT_MARKS.some((mark) => line.includes(mark))) ||
       (await findMarkedLines(source, CLIENT_MARKS)).length > 0);
-  return wrapper && hasClient ? recogniseSources(first, source, wrapper) : first;
+  return wrapper && hasClient && findsAllSources(source, wrapper)
+    ? recogniseSources(first, source, wrapper)
+    : first;
 }
 
 /** Searches the rest of another program's log for the lines of a server. */

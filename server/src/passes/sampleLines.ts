@@ -43,7 +43,7 @@ export async function linesOfSources(
   marks: readonly string[],
 ): Promise<string[]> {
   const sample = new SourceSampler(collector, marks);
-  if (isSourcePrefix(collector) && source.size <= MAX_PREFIXED_BYTES) {
+  if (isSourcePrefix(collector) && findsAllSources(source, collector)) {
     await samplePrefixed(source, collector, sample);
     return sample.lines;
   }
@@ -54,7 +54,7 @@ export async function linesOfSources(
     return { from, sources: [...named].sort().join('\n') };
   };
   let before = await sampleAt(0, HEAD_BYTES);
-  if (source.size <= SMALL_BYTES) {
+  if (findsAllSources(source, collector)) {
     for (let from = HEAD_BYTES; from < source.size; from += HEAD_BYTES) await sampleAt(from, HEAD_BYTES);
     return sample.lines;
   }
@@ -77,6 +77,13 @@ export async function linesOfSources(
 
 /** Up to this size, every line of a file is checked for a new prefix. Among brokers, samples may miss a quiet server. */
 const MAX_PREFIXED_BYTES = 2 ** 30;
+/** The same for a syslog or JSON, of which each line must be parsed. */
+const MAX_PARSED_BYTES = 16 << 20;
+
+/** Whether {@link linesOfSources} reads all of a file. */
+export const findsAllSources = ({ size }: ByteSource, collector: LogCollector): boolean =>
+  size <= (isSourcePrefix(collector) ? MAX_PREFIXED_BYTES : MAX_PARSED_BYTES);
+
 /** After this many lines of a source, only a few more are sampled. */
 const [MAX_LINES_OF_SOURCE, LATER_STEP] = [5_000, 1_000];
 

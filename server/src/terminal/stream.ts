@@ -51,7 +51,7 @@ export async function openStream(path: string, args: Arguments): Promise<LogInpu
     buffered = await stream.peek(MAX_BUFFERED_BYTES, PAUSE_MS);
   const text = bytesSource(plainHead(buffered));
   const { head, verdict } = await recogniseFile('', text);
-  const recognised = 'found' in verdict ? verdict.found : detectGenericLog(head);
+  const recognised = 'found' in verdict ? verdict.found : detectGenericLog({ ...head, mayHideSources: true });
   const inputName = path === STDIN_PATH ? 'standard input' : 'the piped input';
   if (!recognised)
     throw new UsageError(
