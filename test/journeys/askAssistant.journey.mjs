@@ -70,7 +70,7 @@ async function editPrompt(workbench) {
   await workbench.page.locator('.codelens-decoration a', { hasText: 'Copy' }).waitFor();
   assert.equal(await clipboardOf(workbench), 'untouched');
   await workbench.page.keyboard.insertText(EDIT);
-  await workbench.page.locator('.tab.active.dirty').waitFor();
+  await workbench.page.locator('.view-line', { hasText: /^Be\sbrief/ }).waitFor();
   await workbench.screenshot('ask-prompt');
 }
 

@@ -34,21 +34,27 @@ const activeUri = (): vscode.Uri | undefined => vscode.window.activeTextEditor?.
 const showCopied = (): void =>
   void vscode.window.showInformationMessage(t('Prompt copied. Paste it into your assistant.'));
 
+/** Makes a prompt's tab the active editor, and returns its document. */
+async function activatePrompt(uri = activeUri()): Promise<vscode.TextDocument | undefined> {
+  const editor = vscode.window.visibleTextEditors.find(
+    ({ document }) => document.uri.toString() === uri?.toString(),
+  );
+  if (editor?.document.uri.scheme !== PROMPT_SCHEME) return undefined;
+  return (await vscode.window.showTextDocument(editor.document, editor.viewColumn)).document;
+}
+
 /** Copies the text of a prompt's tab, with the user's edits. */
-export async function copyPrompt(uri = activeUri()): Promise<void> {
-  if (uri?.scheme !== PROMPT_SCHEME) return;
-  await vscode.env.clipboard.writeText((await vscode.workspace.openTextDocument(uri)).getText());
+export async function copyPrompt(uri?: vscode.Uri): Promise<void> {
+  const document = await activatePrompt(uri);
+  if (!document) return;
+  await vscode.env.clipboard.writeText(document.getText());
   showCopied();
 }
 
 /** Puts the text of a prompt's tab into the chat, unsent. */
-export async function putPromptInChat(uri = activeUri()): Promise<void> {
-  if (uri?.scheme !== PROMPT_SCHEME) return;
-  const visible = vscode.window.visibleTextEditors.find(
-    (editor) => editor.document.uri.toString() === uri.toString(),
-  );
-  const viewColumn = visible?.viewColumn ?? vscode.ViewColumn.Active;
-  const { document } = await vscode.window.showTextDocument(uri, { viewColumn });
+export async function putPromptInChat(uri?: vscode.Uri): Promise<void> {
+  const document = await activatePrompt(uri);
+  if (!document) return;
   // The chat attaches this file, which must not have what the user deleted.
   await document.save();
   if ((await toChatOrClipboard(document.getText(), chatHost())) === 'clipboard') showCopied();

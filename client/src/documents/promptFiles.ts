@@ -42,9 +42,9 @@ export class PromptFiles implements vscode.Disposable {
         { scheme: PROMPT_SCHEME },
         {
           provideCodeLenses: ({ uri }) => [
-            button(`$(copy) ${t('Copy')}`, COPY_PROMPT, uri),
+            button(`$(copy)\u00a0${t('Copy')}`, COPY_PROMPT, uri),
             ...(hasChat()
-              ? [button(`$(comment-discussion) ${t('Put in Chat, Unsent')}`, PROMPT_TO_CHAT, uri)]
+              ? [button(`$(comment-discussion)\u00a0${t('Put in Chat, Unsent')}`, PROMPT_TO_CHAT, uri)]
               : []),
           ],
         },
@@ -61,16 +61,10 @@ export class PromptFiles implements vscode.Disposable {
     let path = `/${t('Prompt')}`;
     for (let number = 2; taken.has(path); number++) path = `/${t('Prompt')} ${number}`;
     this.#files.set(path, { bytes: Buffer.from(text), mtime: Date.now() });
-    const document = await vscode.workspace.openTextDocument(
-      vscode.Uri.from({ scheme: PROMPT_SCHEME, path }),
-    );
+    const uri = vscode.Uri.from({ scheme: PROMPT_SCHEME, path });
+    const { document } = await vscode.window.showTextDocument(uri, { preview: false });
     // The language only has the settings that wrap its lines.
-    await vscode.window.showTextDocument(
-      await vscode.languages.setTextDocumentLanguage(document, PROMPT_SCHEME),
-      {
-        preview: false,
-      },
-    );
+    await vscode.languages.setTextDocumentLanguage(document, PROMPT_SCHEME);
   }
 
   dispose(): void {
