@@ -95,7 +95,14 @@ const CONNECTION_FAILURES: ReadonlySet<CauseCategory> = new Set(['unreachable-po
 /** Whether a claim is the likely effect of a graver finding. A cause such as `CRC check failed` never is. */
 function explains(finding: Claim, claim: Claim): boolean {
   if (gravityOf(finding) <= gravityOf(claim)) return false;
-  if (isUnknownCause(claim)) return isAboutClient(claim) || mayShareServer(finding, claim);
+  // A leader's fault explains the errors of its followers. An outage without a cause explains only what it cites.
+  if (isUnknownCause(claim))
+    return (
+      isAboutClient(claim) ||
+      mayShareServer(finding, claim) ||
+      finding.lines.some((line) => isSameLine(line, claim.lines[0])) ||
+      (!isUnknownCause(finding) && claim.id !== 'unknown/not-joined')
+    );
   if (isUnknownCause(finding) || (isStall(finding) && claim.certainty === 'proven')) return false;
   return mayBeEffect(claim) && !isAboutClient(claim) && mayShareServer(finding, claim);
 }

@@ -29,7 +29,9 @@ export async function withOtherLines(
 ): Promise<IncidentsAnswer> {
   const findings = [...answer.incidents, ...answer.problems];
   if (findings.length === 0 || !answer.fromShortInput) return answer;
-  const ofServers = findings.filter(({ cause }) => cause.servers.length > 0);
+  const ofServers = findings.filter(
+    (finding) => finding.cause.servers.length > 0 || ('outages' in finding && finding.outages.length > 0),
+  );
   const cited = [...findings.flatMap(({ lines }) => lines), ...(answer.otherWarnings ?? [])];
   const isCited = ({ uri, line, endLine }: ExcerptRecord): boolean =>
     cited.some((own) => fileOf(own.uri) === fileOf(uri) && line <= own.line && own.line <= endLine);
