@@ -93,6 +93,14 @@ describe('the changes on all hosts', () => {
     assert.equal(row, '−1 h 2 min | db1 | sudo ops: vim /etc/hosts | (4× · db1/syslog:5)');
   });
 
+  it('cite the last run of a unit that started twice within a minute', async () => {
+    const runs = ['10:01:00.000', '10:01:50.000'].map((time) => unit(time, 'Starting', 'scrub'));
+    assert.equal(
+      (await changesIn(syslog('db1', runs)))[1],
+      '−10.0 s | db1 | systemd: Starting scrub | (2× · db1/syslog:4)',
+    );
+  });
+
   it('have a row for each value, and for each version of a package', async () => {
     const host = (name: string, value: number): Files =>
       syslog(name, [
@@ -171,6 +179,23 @@ describe('the changes on all hosts', () => {
       (await changesIn({ 'zk-1/syslog': text })).join('\n'),
       /−1 h 2 min .*job-0.*\n.*\n−42 min .*job-3/,
     );
+  });
+
+  it('are found in a week of syslog in UTC, if it ends with the server logs in that time zone', async () => {
+    const changesUntil = async (end: string): Promise<string> => {
+      const times = ['Feb 23 02:00:00', 'Mar  2 02:01:00', `Mar  2 ${end}`];
+      const { path } = new LogFolder({
+        ...ensemble(),
+        'zk-1/gc.log':
+          '[2026-03-02T10:01:00.000+0800][60.000s][info][gc] GC(1) Pause Young (Allocation Failure) 90M->8M(100M) 3.000ms\n',
+        'zk-1/syslog': times
+          .map((time, index) => `${time} zk-1 CRON[7]: (root) CMD (job-${index})\n`)
+          .join(''),
+      });
+      return (await runCli(['correlate', '.', '--at', '2026-03-02T02:02:00Z', '--all'], { cwd: path })).out;
+    };
+    assert.match(await changesUntil('02:06:00'), /−1 min .*job-1/);
+    assert.doesNotMatch(await changesUntil('04:30:00'), /−1 min .*job-1/);
   });
 
   it('have the host that each line of a central syslog states', async () => {

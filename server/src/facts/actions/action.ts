@@ -19,6 +19,8 @@ export interface Action extends HostAction, LineLocation {
   readonly isEcho?: true;
   /** Set on `Started` after `Starting`. */
   readonly isRepeat?: true;
+  /** Set on an echo that starts its unit anew. It may be a retry, so it is listed but never named. */
+  readonly isRerun?: true;
 }
 
 /** What a command does in a unit or a package follows it within this time. */
@@ -76,9 +78,12 @@ export function withEchoes(actions: readonly Action[]): Action[] {
   const mark = (action: Action, last: Action | undefined): Action => {
     // A job is `Started` only when it ends, however late that is.
     const isEnd = last?.kind === action.kind && !last.isRepeat && isUnderway(last) && !isUnderway(action);
-    if (last && (isEnd || action.at - last.at < UNIT_TIMEOUT_MS))
-      return { ...action, isEcho: true, ...(last.kind === action.kind && { isRepeat: true }) };
-    return hasRunNear(action, (run) => carriesOut(action, run)) ? { ...action, isEcho: true } : action;
+    const isAskedFor = hasRunNear(action, (run) => carriesOut(action, run));
+    if (!last || !(isEnd || action.at - last.at < UNIT_TIMEOUT_MS))
+      return isAskedFor ? { ...action, isEcho: true } : action;
+    if (last.kind !== action.kind) return { ...action, isEcho: true };
+    const isRerun = isUnderway(action) && !isAskedFor && action.at - last.at > SAME_ACTION_MS;
+    return { ...action, isEcho: true, isRepeat: true, ...(isRerun && { isRerun }) };
   };
   return actions.map((action): Action => {
     if (isRun(action)) {

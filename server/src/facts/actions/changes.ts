@@ -41,7 +41,9 @@ function isBoot(burst: readonly Action[]): boolean {
 function changesOfHost(actions: readonly Action[]): Action[] {
   const units = actions.filter(({ by }) => by === 'systemd');
   const ofBoots = new Set(burstsOf(units, BOOT.gapMs).filter(isBoot).flat());
-  const own = actions.filter((action) => !action.isEcho && !onlyReads(action) && !ofBoots.has(action));
+  const own = actions.filter(
+    (action) => (!action.isEcho || action.isRerun) && !onlyReads(action) && !ofBoots.has(action),
+  );
   const upgrades = burstsOf(
     own.filter(({ kind }) => kind === 'package'),
     MINUTE_MS,

@@ -1,7 +1,7 @@
 import type { TimeDoubt } from '../../log/clock.ts';
 import { lengthOf, overlapMs, type Span } from '../../log/instant.ts';
 import { formatOffset } from '../../log/zone.ts';
-import { MINUTE_MS } from '../../protocol/units.ts';
+import { DAY_MS, MINUTE_MS } from '../../protocol/units.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 
 /** A log this close to a server log belongs there: it may show why the server ended or started. */
@@ -35,7 +35,15 @@ export function findTimeDoubt(
   const good = touching.filter((offset) =>
     overlapsHalf(offset, (server) => Math.min(lengthOf(span), lengthOf(server))),
   );
-  const fitting = good.length > 0 ? good : touching;
+  // A log of many days overlaps in many time zones, but it ends when it was collected with the others.
+  const lastEnd = Math.max(...servers.map(({ to }) => to));
+  const endingTogether = good.filter(
+    (offset) =>
+      lengthOf(span) > DAY_MS &&
+      likely.includes(offset) &&
+      Math.abs(span.to + (minutes - offset) * MINUTE_MS - lastEnd) <= NEAR_SERVER_LOG_MS,
+  );
+  const fitting = [endingTogether, good].find(({ length }) => length > 0) ?? touching;
   const isBefore = servers.map(({ from }) => span.to < from);
   return {
     position: isBefore.every(Boolean) ? 'before' : isBefore.some(Boolean) ? 'between' : 'after',
