@@ -307,7 +307,7 @@ describe('the diagnosis of memory problems', () => {
         certainty: 'proven',
         servers: [1],
         words: /killed by the OOM killer/,
-        evidence: /Reason: OOMKilled/,
+        evidence: /OOMKilled: container server, exitCode 137/,
         fix: /limit of server 1 \(1Gi\)/,
       },
     );

@@ -101,8 +101,8 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
     pivot.uri === undefined
       ? t('the requested time')
       : [pivot.node, fileAndLine(pivot.uri, pivot)].filter(Boolean).join('/');
-  for (const { uri, line, instant } of incident?.precededBy?.flatMap(({ lines }) => lines) ?? [])
-    if (isThisLog(uri)) add(line, line, formatDelta(instant - pivot.instant));
+  for (const { uri, line, instant, undated } of incident?.precededBy?.flatMap(({ lines }) => lines) ?? [])
+    if (isThisLog(uri) && !undated) add(line, line, formatDelta(instant - pivot.instant));
   // Key lines come first, so that a pause shows the distance to its start, as in the quick pick.
   for (const { uri, line, deltaMs, title, undated } of keyLines) {
     if (!isThisLog(uri)) continue;
@@ -114,7 +114,7 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
     instant,
     label,
   } of [...(before?.rows ?? []), ...(before?.folded ?? [])])
-    if (first && isThisLog(first.uri))
+    if (first && !first.undated && isThisLog(first.uri))
       add(first.line, first.line, visibleText(`${formatDelta(instant - pivot.instant)} · ${label}`));
   for (const log of logs) {
     if (!isThisLog(log.uri)) continue;

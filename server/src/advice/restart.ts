@@ -141,7 +141,12 @@ function methodText(deployment: Deployment, targets: Targets, verb: Verb): strin
 /** Builds a step that asks servers for their Mode, Zxid and Node count. Every version allows `srvr`. */
 export function sendSrvr(deployment: Deployment, targets: Targets, text: string): AdviceStep {
   const members = membersIn(deployment, targets);
-  const known = serversOf(members.filter(({ client }) => client));
+  // The pods of a StatefulSet have the same ports.
+  const alike =
+    members.length > 0 && members.every(({ launcher, client }) => launcher?.kind === 'pod' && !client)
+      ? deployment.members
+      : members;
+  const known = serversOf(alike.filter(({ client }) => client));
   const host = commonValue(deployment, known, ({ client }) => hostArg(client?.host));
   const port = commonValue(deployment, known, ({ client }) => client?.port);
   const servers = serversOf(members);

@@ -14,6 +14,7 @@ import {
   membersIn,
   serversOf,
 } from './deployment.ts';
+import { hasClaimedVolumes } from './pods.ts';
 import { start } from './restart.ts';
 import { type AdviceStep, flatSteps, sentences, type Steps } from './step.ts';
 
@@ -65,7 +66,13 @@ function withStartOrder(steps: readonly AdviceStep[], deployment: Deployment): S
   const voters = deployment.members.filter(({ server }) => isVoter(server));
   const source = findLastToServe(voters);
   // A voter that runs with the newest data wins any election against those that are only stale.
-  const isSourceWaiting = source?.state === 'out' && source.data?.isVoting === true;
+  // Kubernetes starts pods in any order, so there it is enough that the voter was in the last quorum.
+  const isSourceWaiting = voters.some(
+    (voter) =>
+      voter.state === 'out' &&
+      voter.data?.isVoting &&
+      (voter === source || (voter.launcher?.kind === 'pod' && findLastToServe([voter]))),
+  );
   const mayElectStale = deployment.hasQuorumWithout([]) === false && !isSourceWaiting;
   if (!mayElectStale && !voters.some(({ data }) => data?.loss)) return steps;
   const doubts = describeDoubts(voters);
@@ -157,7 +164,7 @@ const mayRestart = ({ isStart, risk }: AdviceStep): boolean => isStart === true 
 /** Logs cannot show whether the data outlives a pod or container, so the operator checks before one is replaced. */
 function withVolumeCheck(steps: readonly AdviceStep[], deployment: Deployment): readonly AdviceStep[] {
   const { runsIn } = distributionIn(deployment, steps.find(mayRestart)?.servers ?? []);
-  if (runsIn !== 'pod' && runsIn !== 'container') return steps;
+  if ((runsIn !== 'pod' && runsIn !== 'container') || hasClaimedVolumes(deployment)) return steps;
   if (!steps.some(mayRestart) || steps.some(({ isComparison }) => isComparison)) return steps;
   // Any edit of a pod's definition replaces the pod. Such steps have no command.
   const index = steps.findIndex((step) => mayRestart(step) || (runsIn === 'pod' && !step.command));

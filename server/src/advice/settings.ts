@@ -15,7 +15,9 @@ import { sentences, type AdviceStep, type Steps } from './step.ts';
 /** Names where settings go: what the configuration is generated from, or else the file. */
 export function configName(deployment: Deployment, targets: Targets): string {
   const path = commonValue(deployment, targets, ({ configPath }) => configPath);
-  return distributionIn(deployment, targets).source?.() ?? (path === undefined ? 'zoo.cfg' : quoteLog(path));
+  const { source, runsIn, mayMountConfig } = distributionIn(deployment, targets);
+  if (source && runsIn === 'pod' && mayMountConfig) return t('{0}, or the ConfigMap with zoo.cfg', source());
+  return source?.() ?? (path === undefined ? 'zoo.cfg' : quoteLog(path));
 }
 
 /** Names a variable or field of a distribution, with the place that holds it. */

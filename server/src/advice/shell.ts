@@ -11,6 +11,10 @@ export const hostArg = (host: string | undefined): string | undefined =>
 export const nameArg = (name: string | undefined): string | undefined =>
   name !== undefined && /^[a-z\d][\w.@-]{0,252}$/i.test(name) ? name : undefined;
 
+/** The start of a kubectl command, with the namespace if that is known. */
+export const kubectl = (namespace: string | undefined): string =>
+  shell`kubectl -n ${nameArg(namespace)}` ?? 'kubectl';
+
 /** An absolute POSIX path. A relative one would depend on where the command is run. */
 export function pathArg(path: string | undefined): string | undefined {
   if (path === undefined || !/^\/[\p{L}\p{N} _./@%+=:,-]{1,300}$/u.test(path)) return undefined;

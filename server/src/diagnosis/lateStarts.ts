@@ -2,11 +2,11 @@
 import { t } from '@vscode/l10n';
 import { capitalised, serverName } from '../facts/names.ts';
 import { failedStarts } from '../facts/outages/failedStarts.ts';
-import type { ServerOutage } from '../facts/outages/outages.ts';
 import { periodsBegunIn } from '../facts/roles/periods.ts';
 import type { Instant } from '../log/instant.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Diagnosed, DiagnosedOutage, ProblemFinding } from './rule.ts';
+import { podNotStarted } from './rules/ended/podNotStarted.ts';
 
 /** A start that comes this long after the stop has a time of its own, in ms. */
 const MIN_LATE_MS = 60_000;
@@ -14,13 +14,15 @@ const MIN_LATE_MS = 60_000;
 const MAX_RESTART_MS = 600_000;
 
 /** Returns when a server was first started again, unless that directly followed its stop. */
-export function lateStartOf(outage: ServerOutage): Instant | undefined {
+export function lateStartOf(outage: DiagnosedOutage): Instant | undefined {
+  // That fault is the reason for the late start.
+  if (outage.joinFailure?.id === podNotStarted.id) return undefined;
   const [start] = outage.nextRole.role === 'down' ? periodsBegunIn(outage.server, 'starting', outage) : [];
   return start && start.from - outage.from > MIN_LATE_MS ? start.from : undefined;
 }
 
 /** Says how much of an outage came before the first attempt to start, if that was long. */
-export function lateStartText(outage: ServerOutage): string | undefined {
+export function lateStartText(outage: DiagnosedOutage): string | undefined {
   const at = lateStartOf(outage);
   return at && t('No start is logged in the first {0}.', formatDuration(at - outage.from));
 }

@@ -4,6 +4,7 @@ import type { Cluster } from '../facts/cluster.ts';
 import type { EndReport } from '../facts/ends/endReport.ts';
 import { endReports, coincidesWithLogEnd, timeOfReport, reportedEndOf } from '../facts/ends/reportedEnds.ts';
 import type { Evidence } from '../facts/evidence.ts';
+import { evidenceOfReport } from '../facts/kubernetes/reports.ts';
 import { serverName } from '../facts/names.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { listsBy } from '../log/listsBy.ts';
@@ -20,7 +21,11 @@ type Describe = (report: EndReport, name: string, cluster: Cluster) => Promise<E
 
 /** Makes evidence from the reports of one process exit. */
 export const reportEvidence = (reports: readonly EndReport[], title: string): (Evidence | undefined)[] => [
-  ...reports.slice(0, 2).map((report) => quotedLine(report.line, title, report)),
+  ...reports
+    .slice(0, 2)
+    .map((report) =>
+      report.source ? { ...evidenceOfReport(report.source), title } : quotedLine(report.line, title, report),
+    ),
   quotedLine(reports[0]?.detail, title, { server: reports[0]?.server }),
 ];
 

@@ -7,6 +7,7 @@ import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import type { Coverage, LogCoverage } from './history/logCoverage.ts';
+import type { KubernetesFile } from './kubernetes/files.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import type { Omissions } from './omissions.ts';
 
@@ -144,6 +145,8 @@ export interface Cluster {
   readonly logs: readonly DatedLog[];
   /** The logs of other programs, such as syslogs. */
   readonly otherLogs?: readonly DatedLog[];
+  /** The collected events and pods. */
+  readonly kubernetes?: readonly KubernetesFile[];
   /** Lists the collected copies of the data. */
   readonly dataCopies?: () => readonly DataCopy[];
 }

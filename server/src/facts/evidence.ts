@@ -20,6 +20,8 @@ export interface Evidence extends LineLocation {
   readonly count?: number;
   /** The text of a line that is not a record, and its time if it has one. */
   readonly quote?: Pick<IncidentLine, 'text' | 'node' | 'myid'> & { readonly instant?: Instant };
+  /** For a quote with only a rounded age: that age, and about when it was. */
+  readonly estimate?: { readonly age: string; readonly instant: number };
 }
 
 /** Creates evidence from a line, if there is one. */
@@ -87,9 +89,9 @@ export async function readEvidence(
     .flatMap((line) => (line ? cluster.ensemble.addresses.withNames(line) : []))
     .sort((a, b) => a.instant - b.instant);
   const instant = lines.at(-1)?.instant ?? cluster.span?.from ?? 0;
-  for (const { uri, line, title, quote } of distinct) {
+  for (const { uri, line, title, quote, estimate } of distinct) {
     const setting = quote?.instant === undefined && (quote ?? configLine({ uri, line }, cluster));
-    if (setting) lines.push({ uri, line, title, instant, undated: true, ...setting });
+    if (setting) lines.push({ uri, line, title, instant, ...estimate, undated: true, ...setting });
   }
   return lines.map((line) => {
     const role = distinct.find((other) => isSameLine(line, other))?.role;

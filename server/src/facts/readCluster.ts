@@ -15,6 +15,7 @@ import { withLastSightings, withSharedEnds } from './ends/lastSeen.ts';
 import { withEndsSeenByPeers } from './ends/seenByPeers.ts';
 import { withQuietEnds } from './history/coverage.ts';
 import { combinedCoverage, type Coverage, findCoverage } from './history/logCoverage.ts';
+import { readKubernetesFiles } from './kubernetes/files.ts';
 import { readTroubles } from './messages/readTroubles.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import { Omissions } from './omissions.ts';
@@ -131,6 +132,7 @@ export async function readCluster(
     notesUris: snapshot.notes,
     logs: datedLogs,
     otherLogs: distinctLogs(await snapshot.dateOtherLogs(), ensemble.roster.copies),
+    kubernetes: await readKubernetesFiles(ensemble, omissions, snapshot.nameOf),
     dataCopies: () => dataCopiesOf(snapshot),
   };
 }

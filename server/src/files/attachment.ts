@@ -18,6 +18,8 @@ export interface Attachment extends AttachmentType {
   /** Set if its path names a server that several ensembles have, and nothing tells which one is meant. */
   readonly fitsSeveral?: true;
   readonly stated?: Stated | undefined;
+  /** For a dump of a cluster: how many of its logs a limit left out. */
+  readonly skippedLogs?: number;
   /** Present if a collector wrapped its lines. Returns '' for a line of another container. */
   readonly textOf?: (line: string) => string;
   readonly read: <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Result>;
@@ -27,6 +29,9 @@ export interface Attachment extends AttachmentType {
 export interface RawLine extends LineLocation {
   readonly text: string;
 }
+
+export const useAsEvidence = ({ kind }: AttachmentType): string =>
+  t('{0}, used only as evidence for incidents', ATTACHMENT_FORMATS[kind].title());
 
 const UPTIME = /^\[ {0,5}\d{1,9}\.\d{6}\] /;
 
@@ -52,7 +57,7 @@ export function describeForeign(
   const type = wrappedOutput ?? recogniseAttachment(name, lines);
   // A server log in an unknown layout must still be reported as not read.
   if (type && !(type.kind === 'output' && isPartialMatch)) {
-    const use = t('{0}, used only as evidence for incidents', ATTACHMENT_FORMATS[type.kind].title());
+    const use = useAsEvidence(type);
     // Plain dmesg has only uptimes, and a few of its messages have times.
     const mayHaveDates = type.kind === 'system-log' && !isDated && !lines.some((line) => UPTIME.test(line));
     const obstacle = mayHaveDates ? whyUndated(head) : undefined;

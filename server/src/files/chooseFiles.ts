@@ -18,9 +18,9 @@ const CHECKED_BYTES = 4 << 10;
 /** If there are too many files to check, this many stand for all whose paths differ only in numbers. */
 const SAMPLES = 32;
 
-/** The names of logs, and of ZooKeeper's own files. */
+/** The names of logs, of ZooKeeper's own files, and of what Kubernetes reported. */
 const LOG_NAME =
-  /\.(?:log|out|err)\b|^(?:syslog|messages|dmesg|myid)\b|^zoo.{0,40}\.cfg|^(?:log|snapshot)\.[\da-f]|^tcpmon|(?:current|accepted)Epoch$/i;
+  /\.(?:log|out|err)\b|^(?:syslog|messages|dmesg|myid)\b|^zoo.{0,40}\.cfg|^(?:log|snapshot)\.[\da-f]|^tcpmon|^(?:events|pods)\.|(?:current|accepted)Epoch$/i;
 const ZOOKEEPER_NAME = /zoo|myid|tcpmon|version-2|(?<![a-z])(?:zk|gc)(?![a-z])/i;
 /** The folders of the kernel and the operating system, which make up most of a support bundle. */
 const SYSTEM_FOLDER =

@@ -1,4 +1,11 @@
 import { listsBy, only } from '../log/listsBy.ts';
+import {
+  numberingOf,
+  ordinalOf,
+  podInFileName,
+  podInHost,
+  workloadOf,
+} from '../zookeeper/kubernetes/podNames.ts';
 import { areConcurrent } from './activity.ts';
 import { activitiesOf, addGroup, type Group, idOf, type Reason, valuesOf } from './groups.ts';
 import { isNumbered } from './hostFolders.ts';
@@ -28,10 +35,20 @@ export function settleUnidentified(
   const byConfig = listsBy(identified, configOf);
   byConfig.delete(undefined);
   const areAllKnown = configured.size > 2 && [...configured.keys()].every((id) => byId.has(id));
+  const set = numberingOf(
+    identified.flatMap((group) => {
+      const pod = podInHost(valuesOf(group.ownFacts, 'host')[0] ?? '');
+      return pod ? { ...pod, myid: idOf(group) ?? NaN } : [];
+    }),
+  );
+  const idOfHost = (host: string): number | undefined =>
+    only(idsByHost.get(shortName(host)))?.id ??
+    (workloadOf(host) === set?.name && ordinalOf(host) >= 0 ? ordinalOf(host) + set.offset : undefined);
   const dropped = new Set<Group>();
   for (const group of withoutId) {
     const [name] = group.names;
-    const id = only(idsByHost.get(shortName(name ?? '')))?.id;
+    const pod = set && podInFileName(group.logs[0]?.fileName ?? '');
+    const id = idOfHost(name ?? '') ?? idOfHost(pod ?? '');
     if (id !== undefined && !byId.has(id)) {
       group.inferredId = id;
       byId.set(id, [group]);

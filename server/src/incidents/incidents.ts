@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { diagnoseOutage, diagnoseTogether, diagnoseWait } from '../diagnosis/diagnose.ts';
+import { inKubernetes } from '../diagnosis/inKubernetes.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { type Cluster, isServing } from '../facts/cluster.ts';
 import { History, historyOf } from '../facts/history/history.ts';
@@ -232,7 +233,7 @@ async function analyse(
 }
 
 async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
-  const outages = await diagnoseTogether(group.outages, cluster);
+  const outages = inKubernetes(await diagnoseTogether(group.outages, cluster), cluster);
   return { from: instant(Math.min(group.from, outages[0]?.from ?? Infinity)), to: group.to, outages };
 }
 

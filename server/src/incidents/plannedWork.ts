@@ -3,6 +3,7 @@ import { diagnoseRestarts } from '../diagnosis/diagnose.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { endsProcess, isOrderlyStop, mayBePlanned } from '../diagnosis/traits.ts';
 import { type Cluster, isVoter, type Server } from '../facts/cluster.ts';
+import { serversOfRollout, wasRolledOut } from '../facts/kubernetes/rollouts.ts';
 import { capitalised, formatServerList } from '../facts/names.ts';
 import { failedStarts } from '../facts/outages/failedStarts.ts';
 import { isAmong, quorumsOf } from '../facts/quorum.ts';
@@ -18,7 +19,7 @@ import { endsWithRemoval } from './memberOutages.ts';
 
 /** Something that an operator does, with the stops that it explains. */
 interface Action {
-  readonly kind: 'rolling' | 'full-stop' | 'removed' | 'changed';
+  readonly kind: 'rolling' | 'rollout' | 'full-stop' | 'removed' | 'changed';
   readonly stops: readonly DiagnosedOutage[];
 }
 
@@ -129,6 +130,10 @@ async function findActions(
     if (overlapsWithoutQuorum(step)) return [];
     return stops.length === 1 || stops.every(isClean) ? stops : [];
   });
+  const replaced = unexplained().filter(
+    (stop) => serversOfRollout(stop, cluster).length > 0 && restarts.includes(stop),
+  );
+  actions.push(...replaced.map((stop): Action => ({ kind: 'rollout', stops: [stop] })));
   const open = new Set(unexplained());
   actions.push(
     ...rollingRestarts(
@@ -274,10 +279,12 @@ function workOf(
   const combined = combine(steps);
   return {
     ...combined,
-    kind: actions.every(({ kind }) => kind === 'rolling') ? 'rolling-restart' : 'planned-work',
+    kind: actions.every(({ kind }) => kind === 'rolling' || kind === 'rollout')
+      ? 'rolling-restart'
+      : 'planned-work',
     work: [
       ...additionSentences(combined, cluster),
-      ...[...listsBy(actions, ({ kind }) => kind).values()].map(actionSentence),
+      ...[...listsBy(actions, ({ kind }) => kind).values()].map((same) => actionSentence(same, cluster)),
       t('This looks planned.'),
     ],
   };
@@ -320,7 +327,7 @@ function additionSentences({ from, to }: Span, { members, memberSpans }: Cluster
 }
 
 /** Describes all actions of one kind. */
-function actionSentence(actions: readonly Action[]): string {
+function actionSentence(actions: readonly Action[], cluster: Cluster): string {
   const stops = actions.flatMap((action) => action.stops);
   const servers = [...new Set(stops.map(({ server }) => server))];
   const subject = subjectOf(servers);
@@ -334,6 +341,12 @@ function actionSentence(actions: readonly Action[]): string {
             actions.length,
             formatDuration(lengthOf(stops)),
           );
+    case 'rollout': {
+      const all = [...new Set(stops.flatMap((stop) => serversOfRollout(stop, cluster)))];
+      return stops.every(({ server, from }) => wasRolledOut(server, from, from, cluster))
+        ? t('Kubernetes replaced {0} in a rollout.', formatServerList(all))
+        : t('{0} were restarted one after another, as in a rollout.', subjectOf(all));
+    }
     case 'full-stop':
       return actions.length === 1
         ? t('The whole ensemble was stopped and started again.')

@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import type { IncidentLine } from './incidentLine.ts';
-import { formatSpan } from './spans.ts';
+import { formatSpan, formatDelta } from './spans.ts';
 
-/** A command, edit, package, unit or job, on every host that had it. */
+/** A command, edit, package, unit or job, on every host that had it. Or a report of Kubernetes, with its objects. */
 export interface HostChange {
-  /** Its last run before the time in question, or else its first one after. */
+  /** Its last run before the time in question, or else its first one after. Only an estimate if its line is `undated`. */
   instant: number;
   hosts: string[];
   /** Those hosts as one short text: `zk1 and zk2`. */
@@ -30,6 +30,10 @@ export interface HostChanges {
   /** Present if the hosts' logs are too large to be read further back than this many ms. */
   readMs?: number;
 }
+
+/** Formats the distance of a change from an instant, or else its age. */
+export const changeTimeText = ({ instant, lines: [line] }: HostChange, at: number): string =>
+  line?.age ? t('age {0}', line.age) : line?.undated ? '' : formatDelta(instant - at);
 
 /** Names the fold of the changes, and counts them. */
 export const hostChangesText = ({ rows, total }: HostChanges): string =>

@@ -6,6 +6,8 @@ export interface IncidentLine extends LineLocation {
   instant: number;
   /** Present for a line of zoo.cfg, which has no time. `instant` then only keeps the order. */
   undated?: true;
+  /** For an undated line in a table of kubectl: its rounded age, `3m4s`. `instant` is then only an estimate. */
+  age?: string;
   node?: string;
   myid?: number;
   level?: string;

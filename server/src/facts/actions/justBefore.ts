@@ -13,7 +13,7 @@ export interface Onset extends Span {
   readonly needsAllHosts?: true;
 }
 
-const LEAD_MS = 10 * SECOND_MS;
+export const LEAD_MS = 10 * SECOND_MS;
 /** An action ran with trouble if that began on its host this soon afterwards, or this shortly before. */
 const TROUBLE = { afterMs: MINUTE_MS, beforeMs: 2 * MINUTE_MS };
 

@@ -3,6 +3,7 @@ import { syslogMessageOn } from '../../log/syslogHeader.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { quotedLine } from '../attachments/attachments.ts';
 import type { Evidence } from '../evidence.ts';
+import { evidenceOfReport, reportSentence } from '../kubernetes/reports.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
 import type { ClientEnd } from './clientEnds.ts';
 
@@ -16,7 +17,8 @@ export function quotedReport(line: ClientEnd['line']): string {
 }
 
 /** Says who reported the end of a client, and quotes them. */
-export function clientEndSentence({ how, line }: ClientEnd, who: string): string {
+export function clientEndSentence({ how, line, source }: ClientEnd, who: string): string {
+  if (source) return reportSentence(source);
   const quoted = quotedReport(line);
   if (how === 'error') return t('The last lines of {0} include the error {1}.', who, quoted);
   return ['java-memory', 'native-memory', 'jvm-crash'].includes(how)
@@ -25,6 +27,7 @@ export function clientEndSentence({ how, line }: ClientEnd, who: string): string
 }
 
 export function clientEndEvidence(end: ClientEnd | undefined, { id }: ClientLog): Evidence | undefined {
+  if (end?.source) return evidenceOfReport(end.source);
   const evidence = quotedLine(
     end?.line,
     end?.how === 'error' ? t("the client's last error") : t("the client's process ended"),

@@ -7,12 +7,13 @@ import type { Cluster } from '../cluster.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
 import { END_ORDER, type EndReport, REPORT_SLACK_MS } from './endReport.ts';
 import { endInOutput, isCrashOfServer, timeLineOf } from './jvm.ts';
+import { endsOfClientPod } from './kubernetes.ts';
 import { anyLogEndsWith, ENDING_WORD, lastErrorIn, lastRecordsOf } from './lastRecords.ts';
 import { parseLineTime } from './parseLineTime.ts';
 import { logCovering, type SystemLog, systemLogsOf, timesOf } from './systemLog.ts';
 
 /** A report about the end of a client's process. `error` is the last one that it logged itself. */
-export interface ClientEnd extends Pick<EndReport, 'line' | 'at' | 'until' | 'stop'> {
+export interface ClientEnd extends Pick<EndReport, 'line' | 'at' | 'until' | 'stop' | 'source'> {
   readonly how: EndReport['how'] | 'error';
 }
 
@@ -156,7 +157,7 @@ const endsOnHostOf = cached(async (client: ClientLog, cluster: Cluster): Promise
       const end = endInOutput(file.lines);
       return end ? { ...end, at: timeOf(timeLineOf(file)), mayBeOfOther: true } : [];
     });
-  return [...logged, ...crashes]
+  return [...logged, ...crashes, ...endsOfClientPod(client, cluster)]
     .flatMap((end): DatedEnd[] => (end.at === undefined ? [] : [{ ...end, at: end.at }]))
     .sort((a, b) => a.at - b.at);
 });

@@ -1,6 +1,7 @@
 import type { Instant } from '../../log/instant.ts';
 import type { RawLine } from '../attachments/attachments.ts';
 import type { Server } from '../cluster.ts';
+import type { Report } from '../kubernetes/report.ts';
 
 /** The types of report by priority. Causes come before the signals and exit codes that result from them. */
 export const END_ORDER = [
@@ -35,6 +36,8 @@ export interface EndReport {
   /** True if `how` is only inferred. */
   readonly isInferred?: boolean;
   readonly pod?: Pod;
+  /** What Kubernetes reported. If that has only an age, `at` is the earliest time that fits. */
+  readonly source?: Report;
   /** When the file was written; absent for lines in a server's log. */
   readonly modified?: Instant;
 }

@@ -1,95 +1,140 @@
-import { type AttachedFile, attachmentsOf, type RawLine, serverNamedIn } from '../attachments/attachments.ts';
-import type { Cluster } from '../cluster.ts';
-import { type EndReport, type Pod, ZOOKEEPER_NAME } from './endReport.ts';
-import { parseLineTime } from './parseLineTime.ts';
+import { cached } from '../../log/cached.ts';
+import { instant } from '../../log/instant.ts';
+import { only } from '../../log/listsBy.ts';
+import { type Container, eventText, RESTARTED_AT } from '../../zookeeper/kubernetes/output.ts';
+import type { PodName } from '../../zookeeper/kubernetes/podNames.ts';
+import type { RawLine } from '../attachments/attachments.ts';
+import type { Cluster, Server } from '../cluster.ts';
+import {
+  describedPod,
+  isServerPodName,
+  podOfLog,
+  serverContainerOf,
+  serverIn,
+  serverPodsOf,
+} from '../kubernetes/pods.ts';
+import {
+  isDated,
+  isNotable,
+  isWithin,
+  nextStartOf,
+  type Report,
+  reportsByPod,
+  reportsOfPod,
+} from '../kubernetes/reports.ts';
+import type { ClientLog } from '../sessions/clientLogs.ts';
+import { type EndReport, REPORT_SLACK_MS } from './endReport.ts';
 
+const KILL = /^(?:Stopping container|Container) (\S+)/;
 const PROBE_KILL = /failed (?:liveness|startup) probe/;
 const PROBE_FAILURE = /(?:Liveness|Startup) probe (?:failed|errored)/;
+/** By default, a container has this long to stop. */
+const GRACE_MS = 30_000;
+const SIGNALS: Readonly<Record<number, EndReport['how']>> = { 137: 'sigkill', 143: 'sigterm' };
 
-/**
- * Finds the process ends in the output of `kubectl describe pod`, `kubectl get events` and `kubectl events`.
- */
-export async function endsInKubernetes(cluster: Cluster): Promise<EndReport[]> {
-  return (await attachmentsOf(cluster, 'kubernetes')).flatMap((file) => {
-    const pods = sections(file.lines, /^Name: /);
-    return [
-      ...pods.flatMap((lines) =>
-        endsOfPod(lines, pods.length > 1 ? { ...file, server: undefined } : file, cluster),
-      ),
-      ...endsInEvents(file, cluster),
-    ];
-  });
-}
+/** Finds the ends of the servers' containers. If no server's pod is known, any pod of ZooKeeper counts. */
+export const endsInKubernetes = cached((cluster: Cluster): EndReport[] =>
+  [...reportsByPod(cluster)].flatMap(([name, reports]) => {
+    const own = reports.find(({ concerns }) => concerns === 'server');
+    if (!name || (!own && serverPodsOf(cluster).size > 0)) return [];
+    const named = { name, namespace: (own ?? reports[0])?.event.namespace };
+    const server = serverIn(named, cluster);
+    const pod = (server && serverPodsOf(cluster).get(server.node)) ?? named;
+    const described = describedPod(pod, cluster);
+    const container = serverContainerOf(described, server !== undefined);
+    if (described ? !container : !server && !isServerPodName(name)) return [];
+    // A server logs its own errors.
+    return endsOfContainer(pod, container, server, cluster).filter(({ how }) => how !== 'failed');
+  }),
+);
 
-/** Splits lines into sections that each begin with a heading. Lines before the first heading are dropped. */
-function sections(lines: readonly RawLine[], heading: RegExp): RawLine[][] {
-  const result: RawLine[][] = [];
-  for (const line of lines) {
-    if (heading.test(line.text)) result.push([]);
-    result.at(-1)?.push(line);
-  }
-  return result;
-}
-
-const lineWith = (lines: readonly RawLine[], pattern: RegExp): RawLine | undefined =>
-  lines.find(({ text }) => pattern.test(text));
-
-const valueOf = (lines: readonly RawLine[], pattern: RegExp): string | undefined =>
-  pattern.exec(lineWith(lines, pattern)?.text ?? '')?.[1];
-
-function endsOfPod(lines: readonly RawLine[], file: AttachedFile, cluster: Cluster): EndReport[] {
-  const name = valueOf(lines, /^Name: +([\w.-]{1,253})$/) ?? '';
-  const namedServer = serverNamedIn(name, cluster);
-  const containersSection = sections(lines, /^\S/).find(([heading]) => heading?.text === 'Containers:') ?? [];
-  const containers = sections(containersSection, /^ {2}\S/);
-  // A sidecar may be named after ZooKeeper, but does not have its port.
+/** Finds the ends of a client's container. */
+export function endsOfClientPod(client: ClientLog, cluster: Cluster): EndReport[] {
+  const pod = podOfLog(client, cluster);
+  const all = (pod && describedPod(pod, cluster)?.containers.filter(({ isInit }) => !isInit)) ?? [];
+  const { stated, uri } = client.log;
   const container =
-    containers.find((candidate) => lineWith(candidate, /^ {4}Ports?: .*\b2(?:181|888)\//)) ??
-    containers.find(([heading]) => /^ {2}(?:.*zookeeper|zk):$/.test(heading?.text ?? '')) ??
-    (containers.length === 1 && (namedServer ?? ZOOKEEPER_NAME.test(name)) ? containers[0] : undefined);
-  if (!container) return [];
-  const restarts = valueOf(container, /^ {4}Restart Count: +(\d{1,9})$/);
-  const limits = sections(container, /^ {4}\S/).find(([heading]) => heading?.text.endsWith('Limits:')) ?? [];
-  const pod: Pod = {
-    name,
-    restarts: restarts === undefined ? undefined : Number(restarts),
-    memoryLimit: valueOf(limits, /^ {6}memory: +(\d{1,15}[A-Za-z]{0,2})$/),
-    probeTiming: valueOf(container, /^ {4}Liveness: .* (delay=\w{1,9} timeout=\w{1,9} period=\w{1,9})/),
-  };
-  const server = namedServer ?? file.server;
-  const base = { server, pod, isAboutZooKeeper: true, modified: file.modified };
-  const containerName = container[0]?.text.trim().slice(0, -1) ?? '';
-  const kill = lines.find(
-    ({ text }) =>
-      PROBE_KILL.test(text) && (containers.length === 1 || text.includes(`${containerName} failed`)),
-  );
-  const failure = lines.findLast(({ text }) => PROBE_FAILURE.test(text));
-  const ends = sections(container, /^ {4}\S/).flatMap((state): EndReport[] => {
-    const exit = lineWith(state, /^ {6}Exit Code: +(?:0|137|143)$/);
-    const oom = lineWith(state, /^ {6}Reason: +OOMKilled$/);
-    const at = parseLineTime(lineWith(state, /^ {6}Finished: /), { server }, cluster);
-    if (oom) return [{ ...base, at, how: 'oom-kill', line: oom }];
-    if (!exit) return [];
-    const probe = kill ?? (containers.length === 1 ? failure : undefined);
-    if (probe) return [{ ...base, at, how: 'probe', line: probe, detail: failure, isInferred: !kill }];
-    return exit.text.endsWith(' 0')
-      ? []
-      : [{ ...base, at, how: exit.text.endsWith('137') ? 'sigkill' : 'sigterm', line: exit }];
-  });
-  return kill && !lineWith(container, /^ {6}Exit Code: /)
-    ? [{ ...base, at: undefined, how: 'probe', line: kill, detail: failure }]
-    : ends;
+    only(all) ?? all.find(({ name }) => name === stated?.program || uri.includes(`/${name}.`));
+  return pod ? endsOfContainer(pod, container, undefined, cluster) : [];
 }
 
-/** Finds probe kills in a list of events. They get no time, because the list shows only ages. */
-function endsInEvents({ lines, modified }: AttachedFile, cluster: Cluster): EndReport[] {
-  const podOf = ({ text }: RawLine): string | undefined => / [Pp]od\/([\w.-]{1,253}) /.exec(text)?.[1];
-  return lines.flatMap((line): EndReport[] => {
-    const name = PROBE_KILL.test(line.text) ? podOf(line) : undefined;
-    const server = serverNamedIn(name ?? '', cluster);
-    if (name === undefined || !(server ?? ZOOKEEPER_NAME.test(name))) return [];
-    const detail = lines.findLast((other) => PROBE_FAILURE.test(other.text) && podOf(other) === name);
-    const pod = { name, restarts: undefined, memoryLimit: undefined, probeTiming: undefined };
-    return [{ how: 'probe', line, detail, server, at: undefined, isAboutZooKeeper: true, pod, modified }];
+const lineOf = ({ file, event }: Report): RawLine => ({
+  uri: file.uri,
+  line: event.line,
+  text: eventText(event),
+});
+
+function endsOfContainer(
+  pod: PodName,
+  container: Container | undefined,
+  server: Server | undefined,
+  cluster: Cluster,
+): EndReport[] {
+  const reports = reportsOfPod(pod, cluster);
+  const { restarts, memoryLimit, probeTiming } = container ?? {};
+  const offsetMs = server?.logs[0]?.clock.offsetMs ?? 0;
+  const endAt = (time: Report, how: EndReport['how'], source = time): EndReport => ({
+    how,
+    source,
+    line: lineOf(source),
+    server,
+    at: isDated(time) ? instant(time.from - offsetMs) : undefined,
+    isInferred: isDated(time) && time.to - time.from > 2 * REPORT_SLACK_MS,
+    isAboutZooKeeper: true,
+    pod: { name: pod.name, restarts, memoryLimit, probeTiming },
+    modified: source.file.modified,
   });
+  const leadsTo = (earlier: Report, { from, to }: Report): boolean =>
+    earlier.from <= to && earlier.to >= from - GRACE_MS - REPORT_SLACK_MS;
+  const failureBefore = (end: Report): Report | undefined =>
+    reports.findLast((report) => PROBE_FAILURE.test(report.event.message) && leadsTo(report, end));
+  const probeEnd = (time: Report, source: Report): EndReport => {
+    const failure = failureBefore(source);
+    return { ...endAt(time, 'probe', source), detail: failure && lineOf(failure) };
+  };
+  const isProbeKill = ({ event }: Report): boolean => PROBE_KILL.test(event.message);
+  const kills = reports.filter(({ event: { reason, message } }) => {
+    const name = reason === 'Killing' ? KILL.exec(message)?.[1] : undefined;
+    return name && (container ? name === container.name : !/export|metric|proxy|sidecar/.test(name));
+  });
+  const states = reports.filter(({ end, event }) =>
+    end
+      ? end.container === container?.name
+      : event.reason === 'OOMKilled' && event.message.startsWith('READY 0/1,'),
+  );
+  const ofStates = states.flatMap((state): EndReport | [] => {
+    const code = state.end?.exitCode ?? 0;
+    if (state.event.reason === 'OOMKilled') return endAt(state, 'oom-kill');
+    // The kubelet makes up the exit code of a container that it has lost.
+    if (state.event.reason.endsWith('Unknown')) return [];
+    if (code !== 0 && !SIGNALS[code]) return endAt(state, 'failed');
+    const kill = kills.findLast((other) => leadsTo(other, state) && (isDated(other) || isProbeKill(other)));
+    if (kill) return isProbeKill(kill) ? probeEnd(state, kill) : [];
+    const failure = only(describedPod(pod, cluster)?.containers) && failureBefore(state);
+    // An event of that time is still there, so that of a probe's kill would be too.
+    if (failure && !isDated(failure)) return { ...probeEnd(state, failure), isInferred: true };
+    return SIGNALS[code] ? endAt(state, SIGNALS[code]) : [];
+  });
+  const ofKills = kills.flatMap((kill): EndReport | [] => {
+    if (ofStates.some(({ source }) => source === kill)) return [];
+    if (!isDated(kill)) return isProbeKill(kill) && states.length === 0 ? probeEnd(kill, kill) : [];
+    const restart = server ? nextStartOf(server, kill.at, cluster) - REPORT_SLACK_MS : Infinity;
+    const until = instant(Math.max(kill.to, Math.min(kill.to + GRACE_MS, restart)) - offsetMs);
+    return {
+      ...(isProbeKill(kill) ? probeEnd(kill, kill) : endAt(kill, 'sigterm', reasonOf(kill, reports))),
+      until,
+    };
+  });
+  return [...ofStates, ...ofKills];
 }
+
+/** Finds what else was reported about a pod as it was stopped, such as its eviction. Failures only follow. */
+const reasonOf = (kill: Report, reports: readonly Report[]): Report | undefined =>
+  reports.find(
+    (report) =>
+      isNotable(report) &&
+      !report.end &&
+      report.event.reason !== RESTARTED_AT &&
+      !/^(?:Killing|Failed|Recreating)/.test(report.event.reason) &&
+      isWithin(report, kill.from - REPORT_SLACK_MS, kill.to + 1),
+  );

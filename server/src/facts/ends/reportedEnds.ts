@@ -27,7 +27,7 @@ export interface ReportedEnd {
 /** All reports about ended processes in the files that were collected with the logs. */
 export const endReports = cached(async (cluster: Cluster): Promise<EndReport[]> => [
   ...(await endsInJvmOutput(cluster)),
-  ...(await endsInKubernetes(cluster)),
+  ...endsInKubernetes(cluster),
   ...(await endsOnHosts(cluster)),
 ]);
 

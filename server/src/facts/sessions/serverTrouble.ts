@@ -1,9 +1,11 @@
 import { cached } from '../../log/cached.ts';
 import { overlapMs, shift } from '../../log/instant.ts';
 import { PAUSE_TOLERANCE_MS } from '../../log/tolerances.ts';
+import { lastTimeOf } from '../../workspace/clients/repeats.ts';
 import { type Cluster, periodAt, type ServerPause } from '../cluster.ts';
 import { serverPausesIn } from '../pauses/serverPauses.ts';
 import { periodBegunBy } from '../roles/periods.ts';
+import { addressesOf, failedAttempts } from './attempts.ts';
 import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';
 import { findWrongPort } from './wrongPort.ts';
@@ -12,6 +14,8 @@ import { findWrongPort } from './wrongPort.ts';
 const OUTAGE_SLACK_MS = 2_000;
 /** A client notices the loss of its server within this time. */
 const MAX_NOTICE_MS = 60_000;
+/** A JVM remembers for this long that a name did not resolve. */
+const MIN_UNRESOLVED_MS = 10_000;
 
 /**
  * Finds the pause or freeze of the client's server, or of the leader, that explains why the session timed
@@ -47,6 +51,7 @@ export const findCausingOutages = (disruption: Disruption, cluster: Cluster): Kn
 export const outlastsOutages = cached((disruption: Disruption, cluster: Cluster): boolean => {
   const { outcome, events, outages, end } = disruption;
   const hit = findOutagesHit(disruption, cluster);
+  if (hit.length > 0 && lackedOnlyNames(disruption, cluster)) return true;
   if (outcome !== 'expired' || !events[0] || hit.length === 0) return false;
   const from = events[0].at;
   const to = Math.min(
@@ -66,6 +71,29 @@ export const outlastsOutages = cached((disruption: Disruption, cluster: Cluster)
     reached = Math.max(reached, until);
   }
   return coveredMs + OUTAGE_SLACK_MS < (to - from) / 2;
+});
+
+/** Whether a client spent most of a disruption failing to resolve names, while ZooKeeper was serving. */
+export const lackedOnlyNames = cached((disruption: Disruption, { span }: Cluster): boolean => {
+  const { events, outages, from } = disruption;
+  const to = events.find(({ kind }) => kind.startsWith('expir'))?.at ?? disruption.end?.at ?? disruption.to;
+  const since = Math.max(
+    from,
+    ...outages.map((outage) => (outage.from < to ? outage.from + outage.noWritesMs : from)),
+  );
+  const attempts = failedAttempts(disruption).filter(
+    (attempt) => attempt.at <= to && lastTimeOf(attempt) > since,
+  );
+  // The name of a container that is down does not resolve either.
+  const down = outages.filter((outage) => outage.from < to && outage.to > (since + to) / 2);
+  const hosts = addressesOf(attempts);
+  return (
+    span !== undefined &&
+    span.from < from &&
+    to - since > Math.max(since - from, MIN_UNRESOLVED_MS) &&
+    attempts.every(({ how }) => how === 'unresolved') &&
+    (hosts.length > down.length || hosts.some((host) => /^[^.:]*[a-z][.:]/.test(host)))
+  );
 });
 
 /** Finds the outages that cost the client its connection, or that it had no time to recover from. */

@@ -5,6 +5,7 @@ import { bytesAt } from '../../reading/source/byteSource.ts';
 import { notedVersion, versionIn } from '../../workspace/notedChanges.ts';
 import { attachmentsOf } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
+import { podOf, serverContainerOf } from '../kubernetes/pods.ts';
 import type { Message } from '../messages/messages.ts';
 import { lastAddressIn, WILDCARD } from '../peers/addresses.ts';
 import { startupOf } from '../peers/peers.ts';
@@ -16,7 +17,14 @@ import { versionOf } from './versions.ts';
 /** The service manager or script that starts and stops a server. */
 export type Launcher =
   | { readonly kind: 'systemd'; readonly unit: string }
-  | { readonly kind: 'pod'; readonly name: string | undefined; readonly namespace: string | undefined }
+  | {
+      readonly kind: 'pod';
+      readonly name: string | undefined;
+      readonly namespace: string | undefined;
+      /** Set if the pod has several. */
+      readonly container?: string | undefined;
+      readonly claimedPaths?: readonly string[] | undefined;
+    }
   | { readonly kind: 'script' };
 
 /** How one server is installed when its logs end. Whatever the files do not show is absent. All texts are untrusted. */
@@ -74,7 +82,7 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
     ),
     isStandalone: runsAlone(server, bannerLines),
     hasQuorumTls: hasQuorumTls(run ? await startupOf(server, run.from) : [], settings),
-    launcher: await launcherOf(server, banner, scriptOutput, cluster),
+    launcher: await launcherOf(server, scriptOutput, cluster),
     settings,
     configPath,
     ...directories,
@@ -176,24 +184,25 @@ function adminPortOf(
 
 async function launcherOf(
   server: Server,
-  banner: readonly Message[],
   scriptOutput: string,
   cluster: Cluster,
 ): Promise<Launcher | undefined> {
-  const linesOf = async (kind: 'unit-status' | 'kubernetes' | 'output'): Promise<string[]> =>
+  const linesOf = async (kind: 'unit-status' | 'output'): Promise<string[]> =>
     (await attachmentsOf(cluster, kind))
       .filter((file) => file.server?.node === server.node)
       .flatMap(({ lines }) => lines.map(({ text }) => text));
-  const firstMatch = (lines: readonly string[], pattern: RegExp): string | undefined =>
-    lines.map((line) => pattern.exec(line)?.[1]).find(Boolean);
-
-  const podLines = await linesOf('kubernetes');
-  const [
-    ,
-    name = firstMatch(podLines, /^Name: +(\S+)$/),
-    namespace = firstMatch(podLines, /^Namespace: +(\S+)$/),
-  ] = /^([^.]+)\.[^.]+\.([^.]+)\.svc(?:\.|$)/.exec(propertyIn(banner, 'host') ?? '') ?? [];
-  if (name !== undefined || podLines.length > 0) return { kind: 'pod', name, namespace };
+  const pod = podOf(server, cluster);
+  if (pod) {
+    const { name, namespace, described } = pod;
+    const own = serverContainerOf(described);
+    return {
+      kind: 'pod',
+      name,
+      namespace,
+      container: described?.containers[1] && own?.name,
+      claimedPaths: own?.claimedPaths,
+    };
+  }
   // A log of errors only has no host name, but the start script may list the servers by their cluster DNS names.
   const listed = /\.([\w-]{1,63})\.svc(?:\.[\w.-]{1,100})?:\d{1,5}:\d/.exec(scriptOutput);
   if (listed) return { kind: 'pod', name: undefined, namespace: listed[1] };

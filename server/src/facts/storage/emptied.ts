@@ -1,8 +1,16 @@
+import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Cluster } from '../cluster.ts';
+import { endsInKubernetes } from '../ends/kubernetes.ts';
+import type { Evidence } from '../evidence.ts';
+import { podOf } from '../kubernetes/pods.ts';
+import { evidenceOfReport } from '../kubernetes/reports.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
+import { periodsInRole } from '../roles/periods.ts';
+import { findEmptyStart } from '../roles/staticMembership.ts';
+import { clientEvidence } from '../sessions/disruption.ts';
 import {
   emptyResumptionsOf,
   isLoadedAgain,
@@ -33,13 +41,59 @@ export async function isDataBack(refusals: readonly Message[]): Promise<boolean>
 /** The service began with an empty database, although its clients had seen transactions. */
 export interface Emptied {
   readonly start: Message;
-  readonly refusal: Message;
+  /** The refusal of a client that is ahead. Without one, `earlier` shows that the ensemble ran before. */
+  readonly refusal?: Message;
+  readonly earlier?: Evidence;
   /** The last refusal of those clients. The data was still missing then. */
   readonly until: Instant;
 }
 
 /** Finds a loss of all data without the logs from before it, which a restart often overwrites. */
-export const findEmptied = cached(async ({ servers, voters }: Cluster): Promise<Emptied | undefined> => {
+export const findEmptied = cached(
+  async (cluster: Cluster): Promise<Emptied | undefined> =>
+    (await findByRefusals(cluster)) ?? findNewVolumes(cluster),
+);
+
+/** Finds pods that all began without data, although pods of their names ran before. Clients may have given up. */
+async function findNewVolumes(cluster: Cluster): Promise<Emptied | undefined> {
+  const starts: Message[] = [];
+  for (const server of cluster.servers) {
+    const [first] = podOf(server, cluster) ? periodsInRole(server, 'starting') : [];
+    const [resumption] = first ? await emptyResumptionsOf(server) : [];
+    const isAlone = resumption && standaloneRunOf(resumption) && cluster.voters <= 1;
+    const line = isAlone ? resumption : first && (await findEmptyStart(server, first));
+    if (!line) return undefined;
+    starts.push(line);
+  }
+  const [resumed] = (await Promise.all(cluster.servers.map(emptyResumptionsOf)))
+    .flat()
+    .sort((a, b) => a.at - b.at);
+  const [start] = starts.sort((a, b) => a.at - b.at);
+  if (!start || !resumed) return undefined;
+  const stops = starts.map(
+    ({ server }) =>
+      endsInKubernetes(cluster).findLast(
+        (end) => end.server === server && end.until !== undefined && (end.at ?? NaN) < start.at,
+      )?.source,
+  );
+  const earlier =
+    findEarlierSession(start.at, cluster) ?? (stops[0] && stops.every(Boolean) && evidenceOfReport(stops[0]));
+  return earlier ? { start, earlier, until: resumed.at } : undefined;
+}
+
+/** Finds a session from before an instant, at an address where its client later reached these servers. */
+function findEarlierSession(before: Instant, { ensemble }: Cluster): Evidence | undefined {
+  for (const client of ensemble.clients?.filter(({ isAligned }) => isAligned) ?? []) {
+    const sessions = client.events.filter(({ kind, server }) => kind === 'established' && server);
+    const [last, next] = [sessions.findLast(({ at }) => at < before), sessions.find(({ at }) => at > before)];
+    const tried = client.events.filter(({ at }) => at > before).map(({ server }) => server);
+    if (last && next && next.at - before <= RECONNECT_MS && tried.includes(last.server))
+      return clientEvidence(last, { client }, t('a client had a session before'));
+  }
+  return undefined;
+}
+
+async function findByRefusals({ servers, voters }: Cluster): Promise<Emptied | undefined> {
   const refusals = (
     await Promise.all(servers.map((server) => messagesOf(server, ['client-ahead-of-server'])))
   )
@@ -57,7 +111,7 @@ export const findEmptied = cached(async ({ servers, voters }: Cluster): Promise<
     if (own[0] && !(await isDataBack(own))) return { start, refusal: own[0], until };
   }
   return undefined;
-});
+}
 
 /** Whether the logs show that the ensemble lost data. */
 export const hasLostData = async (cluster: Cluster): Promise<boolean> =>

@@ -11,8 +11,8 @@ import {
   type HostChanges,
   hostChangesText,
   unreadChangesText,
+  changeTimeText,
 } from '../../protocol/hostChanges.ts';
-import { formatDelta } from '../../protocol/spans.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -21,6 +21,7 @@ import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 import { maskerOf } from '../text/masker.ts';
 import { shortened } from '../text/shortened.ts';
 import { lineOfAction } from '../verdict/precedingActions.ts';
+import { reportedChanges } from './reportRows.ts';
 
 const MAX_ROWS = 40;
 /** What comes this soon after the time in question is listed too, because clocks differ and tickets are vague. */
@@ -37,12 +38,13 @@ export async function hostChangesAround(
 ): Promise<HostChanges | undefined> {
   const actions = await hostActionsBefore([at + AFTER_MS], snapshot, control);
   const all = changesAround(at, at + AFTER_MS, actions);
-  if (all.length === 0) return undefined;
+  const reported = await reportedChanges(at, at + AFTER_MS, snapshot, control);
+  if (all.length + reported.total === 0) return undefined;
   const mask = maskerOf(snapshot);
   const readOnly = [...actions.byHost.values()]
     .flat()
     .filter((run) => run.at <= at + AFTER_MS && isFromTerminal(run.message) && onlyReads(run)).length;
-  const rows = all.slice(0, MAX_ROWS).map((runs, rank): HostChange => {
+  const ofHosts = all.slice(0, MAX_ROWS).map((runs, rank): HostChange => {
     const [{ at: instant, by, what, message }] = runs;
     const onEachHost = [...listsBy(runs, ({ host }) => host).values()].flatMap((own) => own.slice(0, 1));
     const hosts = onEachHost.map(({ hostName }) => hostName).sort();
@@ -58,9 +60,14 @@ export async function hostChangesAround(
         .map((run) => lineOfAction({ ...run, message: mask(run.message) })),
     };
   });
+  // The hosts and Kubernetes take turns.
+  const rows = [...ofHosts, ...reported.rows.map((row, rank) => ({ ...row, rank }))]
+    .sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
+    .slice(0, MAX_ROWS)
+    .map((row, rank) => ({ ...row, rank }));
   return {
     rows: rows.sort((a, b) => a.instant - b.instant),
-    total: all.length,
+    total: all.length + reported.total,
     ...(readOnly > 0 && { readOnly }),
     // What was left out after the time in question only shows what is usual.
     ...(actions.readMs < at && { readMs: actions.readMs }),
@@ -69,16 +76,22 @@ export async function hostChangesAround(
 
 /** Lays out one row for each change, with its distance from an instant. */
 export const hostChangeRows = ({ rows }: HostChanges, at: number, style: OutputStyle): Cell[][] =>
-  rows.map(({ instant, source, text, count, hosts, lines: [line] }) => [
-    { time: formatDelta(instant - at) },
-    source,
-    { code: text },
-    `(${[count > hosts.length && `${count}×`, line && locationText(line, style)].filter(Boolean).join(' · ')})`,
-  ]);
+  rows.map((row) => {
+    const { source, text, count, hosts, lines } = row;
+    return [
+      { time: changeTimeText(row, at) },
+      source,
+      { code: text },
+      `(${[count > hosts.length && `${count}×`, lines[0] && locationText(lines[0], style)].filter(Boolean).join(' · ')})`,
+    ];
+  });
 
 /** Says what the heading of the changes does not count. */
 export const hostChangeNotes = (changes: HostChanges): string[] => [
   ...(changes.readOnly ? [t('Typed commands that only read, not listed: {0}', changes.readOnly)] : []),
+  ...(changes.rows.some(({ lines }) => lines[0]?.age)
+    ? [t('An age is rounded, and counts back from when kubectl ran.')]
+    : []),
   ...unreadChangesText(changes),
 ];
 

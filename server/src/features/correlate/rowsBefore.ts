@@ -12,7 +12,8 @@ import { hostsOf, isOnAnyHost, isOtherAction } from '../unusual/relatedness.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import { nearMoment } from '../unusual/worthListing.ts';
 import { hasOrdinarySize } from './folderSize.ts';
-import { hostChangesAround } from './hostChanges.ts';
+import { hostChangesAround, AFTER_MS } from './hostChanges.ts';
+import { openReportRows } from './reportRows.ts';
 
 const MAX_ROWS = 16;
 const MAX_OPEN_ROWS = 4;
@@ -46,8 +47,13 @@ export async function rowsBefore(
     },
   };
   const { shown } = await prepareForDisplay(await findUnusual(snapshot, question, control), snapshot);
-  const folded = shown.rows.filter(({ rank = 0 }) => rank >= open.length);
-  const rows = shown.rows.filter((row) => !folded.includes(row));
+  const near = { from: instant - MAX_LEAD_MS, to: instant + resolutionMs + AFTER_MS };
+  const reported = await openReportRows(pivot, near, question.except, snapshot, control);
+  const openCount = Math.min(open.length, MAX_OPEN_ROWS - reported.length);
+  const folded = shown.rows.filter(({ rank = 0 }) => rank >= openCount);
+  const rows = [...reported, ...shown.rows.filter((row) => !folded.includes(row))].sort(
+    (a, b) => a.instant - b.instant,
+  );
   const changes = await hostChangesAround(instant + resolutionMs - 1, snapshot, control);
   return { ...shown, rows, folded, omitted: shown.omitted + folded.length, ...(changes && { changes }) };
 }

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { reportedText } from '../../files/kubernetes/readOutput.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { plainText } from '../../log/copiedText.ts';
 import type { UndatedMatch } from '../../protocol/merged.ts';
@@ -76,7 +77,12 @@ function undatedTexts(
       : undefined;
   for (const { uri, attachment, convertedUri } of snapshot.nonLogFiles)
     if (convertedUri === undefined && !ONLY_A_NUMBER.test(uri))
-      texts.set(uri, attachment && whole(attachment));
+      texts.set(
+        uri,
+        attachment?.kind === 'kubernetes' && filter.admitsUndated
+          ? () => reportedText(attachment)
+          : attachment && whole(attachment),
+      );
   // These are named with their own reasons.
   for (const { uri } of listUnreadFiles(snapshot)) if (!texts.get(uri)) texts.delete(uri);
   for (const log of [...snapshot.logs, ...snapshot.otherLogs])

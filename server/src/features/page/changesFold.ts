@@ -1,7 +1,6 @@
 import { t } from '@vscode/l10n';
-import { hostChangesText, unreadChangesText } from '../../protocol/hostChanges.ts';
+import { hostChangesText, unreadChangesText, changeTimeText } from '../../protocol/hostChanges.ts';
 import { PAGE_COMMANDS } from '../../protocol/page.ts';
-import { formatDelta } from '../../protocol/spans.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { hostChangesAround } from '../correlate/hostChanges.ts';
@@ -18,15 +17,18 @@ export async function changesFold(
 ): Promise<OutputBlock[]> {
   const changes = await hostChangesAround(at, snapshot, control);
   if (!changes) return [];
-  const rows = changes.rows.map(({ instant, source, text, lines: [first] }) => [
-    { time: formatDelta(instant - at) },
-    source,
-    {
-      code: text,
-      tooltip: first && locationText(first, style),
-      link: first && commandLink(PAGE_COMMANDS.openLine, { uri: first.uri, line: first.line }),
-    },
-  ]);
+  const rows = changes.rows.map((row) => {
+    const [{ source, text }, [first]] = [row, row.lines];
+    return [
+      { time: changeTimeText(row, at) },
+      source,
+      {
+        code: text,
+        tooltip: first && locationText(first, style),
+        link: first && commandLink(PAGE_COMMANDS.openLine, { uri: first.uri, line: first.line }),
+      },
+    ];
+  });
   const table = { columns: [t('Time'), t('Where'), t('Log text')], rows, isDense: true as const };
   const notes = unreadChangesText(changes).map((text) => ({ text }));
   return [{ appendix: hostChangesText(changes), blocks: [table, ...notes] }];

@@ -53,6 +53,7 @@ export const isWorthNaming = (client: ClientLog | undefined, cluster: Cluster): 
   isAmongOthers(cluster) &&
   !cluster.coverage.isSparse &&
   ((Boolean(client.host) && client.host !== client.id) ||
+    client.log.stated?.host !== undefined ||
     !cluster.logs.some(({ log }) => fileOf(log.uri) === fileOf(client.log.uri)));
 
 /** Names a client, unless its log is the only one. */

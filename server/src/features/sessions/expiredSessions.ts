@@ -93,6 +93,7 @@ export async function disruptionProblems(
 ): Promise<{ disruptions: Map<Problem, Occasion[]>; omissions: Omission[] }> {
   const { cluster } = incidents;
   const isExplained = (disruption: DiagnosedDisruption): boolean =>
+    disruption.cause.isRemark === true ||
     (disruption.cause.isEffect === true && disruption.outages.length > 0) ||
     (isInconclusive(disruption) && (isDuringOutage(disruption, incidents) || isDuringStop(disruption))) ||
     reported.some(

@@ -23,6 +23,7 @@ import { isWorthNaming } from '../sessions/clientFailures.ts';
 import { maskerOf } from '../text/masker.ts';
 import { clientIn, type Fault, faultsOf, type Finding, troublesOf } from './faults.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
+import { nameReport } from './precedingReports.ts';
 
 /** Clients fail for this long after the last line that shows lost data, as they connect or start again. */
 const LOSS_REACH_MS = 5 * MINUTE_MS;
@@ -61,12 +62,15 @@ export async function withVerdicts<Found extends Finding>(
         : stateOf(finding, behind, incidents);
     const headline = headlineOf(finding, incidents);
     const covers = finding.verdict?.covers;
-    const words = sentences(state?.words, headline, named[0]?.action.words);
+    const precededBy = named[0]
+      ? named.map(({ action }) => action)
+      : nameReport(finding, behind[0], incidents.cluster, maskerOf(snapshot));
+    const words = sentences(state?.words, headline, precededBy[0]?.words);
     return {
       ...finding,
       cause: withChecks(finding.cause, named, actions && quietText(faults, actions)),
       verdict: { ...(state && { state }), headline, ...(covers && { covers }), words },
-      ...(named.length > 0 && { precededBy: named.map(({ action }) => action) }),
+      ...(precededBy.length > 0 && { precededBy }),
     };
   });
 }

@@ -1,6 +1,7 @@
 import type { PeerSign, ServerReader, Role, ServerFact, Trait, RoleChange } from '../../log/server.ts';
 import type { Fields, FieldValue, LogRecord } from '../../log/record.ts';
 import { SERVING_ROLES } from '../../log/roleChangeFilter.ts';
+import { podInHost } from '../../zookeeper/kubernetes/podNames.ts';
 import type { ScannedKind } from './catalogue/kinds.ts';
 import { isKnownClass } from './classify.ts';
 import { exceptionOf } from './exceptions.ts';
@@ -228,9 +229,13 @@ function factsOf(record: LogRecord): readonly ServerFact[] {
     case 'election-port-bound':
       add('election', fields['address']);
       break;
-    case 'peer-unreachable':
+    case 'peer-unreachable': {
       add('election', fields['address'], fields['peerMyid']);
+      // A pod keeps its name, but not its address.
+      const [, name = '', port] = / ([\w.-]{1,253})\/\S{1,60}:(\d{1,5})\b/.exec(message) ?? [];
+      if (podInHost(name)) add('election', `${name}:${port}`, fields['peerMyid']);
       break;
+    }
     case 'leader-connected':
     case 'learner-disconnected':
       add('leader', fields['address']);

@@ -21,6 +21,9 @@ export const filePathOf = ({ path, stated, sharedFile }: StatingFile): string | 
 /** The kubelet's `NAMESPACE_POD_UID/CONTAINER/0.log`, and its link `POD_NAMESPACE_CONTAINER-ID.log`. */
 const POD_FOLDER = /\/[a-z\d-]{1,63}_([a-z\d.-]{1,253})_[\da-f-]{32,36}\/([a-z\d-]{1,63})\/\d/;
 const POD_LINK = /\/([a-z\d.-]{1,253})_[a-z\d-]{1,63}_([a-z\d-]{1,63})-[\da-f]{64}\.log/;
+/** A file that is named after the pod of a Deployment, whose two suffixes have no vowels. */
+const POD_FILE =
+  /\/([a-z\d-]{1,240}-[b-df4-9]{8,10}-[b-df-hj-np-tv-xz24-9]{5})(?:[.-]previous)?\.(?:log|txt)$/;
 const DOCKER_FILE = /(\/docker)?(?:\/containers)?(?:\/[\da-f]{64})?\/([\da-f]{12})[\da-f]{52}-json\.log/;
 /** The start of a path in an archive that was made from the root of a host. */
 const FROM_ROOT = /!\/(?=(?:var|etc|opt|srv|mnt|usr|home|root|export|data\d{0,2}|u\d\d)\/)/g;
@@ -31,6 +34,8 @@ const inContainerPath = cachedByText((path): Stated => {
   const slashed = withSlashes(path);
   const [, pod, container] = POD_FOLDER.exec(slashed) ?? POD_LINK.exec(slashed) ?? [];
   if (pod) return { host: pod, program: container };
+  const named = POD_FILE.exec(slashed)?.[1];
+  if (named) return { host: named, program: named };
   const docker = DOCKER_FILE.exec(slashed);
   if (!docker) return {};
   return {

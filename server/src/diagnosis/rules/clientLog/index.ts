@@ -27,8 +27,8 @@ const yieldingToServers = (rule: Rule): Rule =>
 /** Rules for what a client's log shows by itself. */
 export const clientLogRules: readonly Rule[] = [
   clientTlsFailed,
+  clientUnresolved,
   ...[
-    clientUnresolved,
     clientHandshake,
     clientRefused,
     clientUnreachable,

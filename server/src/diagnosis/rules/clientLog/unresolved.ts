@@ -1,6 +1,10 @@
 import { t } from '@vscode/l10n';
 import { verifyLogsAreClean, lookUpHosts } from '../../../advice/inspect.ts';
+import { inPod } from '../../../advice/pods.ts';
+import { podOfLog } from '../../../facts/kubernetes/pods.ts';
 import { addressesOf, failedAttempts, splitAddress } from '../../../facts/sessions/attempts.ts';
+import { hasServerLogs } from '../../../facts/sessions/clientLogs.ts';
+import { lackedOnlyNames } from '../../../facts/sessions/serverTrouble.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import type { Rule } from '../../rule.ts';
 import { findClientBug } from '../internal/client.ts';
@@ -22,12 +26,25 @@ export const clientUnresolved: Rule = {
     const bug = disruption.client && (await findClientBug(disruption.client, disruption, cluster));
     if (attempts.some((attempt) => isSameLine(attempt, bug?.signature))) return undefined;
     const hosts = [...new Set(addressesOf(attempts).map((address) => splitAddress(address).host))];
+    const pod = disruption.client && podOfLog(disruption.client, cluster);
+    const lookUp = lookUpHosts(
+      t("Look the name up on the client's host, or inside its container."),
+      hosts,
+      [],
+    );
+    const isCause = lackedOnlyNames(disruption, cluster);
+    const hadConnected = disruption.client?.events.some(
+      ({ kind, at }) => kind === 'established' && at < disruption.from,
+    );
     return {
       certainty: 'proven',
       // An unresolved name does not explain why a connection was lost, or why other attempts failed.
-      ...((disruption.events[0]?.wasConnected === true || attempts.length < allAttempts.length) && {
-        isSymptom: true,
-      }),
+      ...(!isCause &&
+        (hasServerLogs(cluster) ||
+          disruption.events[0]?.wasConnected === true ||
+          attempts.length < allAttempts.length) && {
+          isSymptom: true,
+        }),
       servers: [],
       label: t('Name not resolved'),
       text:
@@ -35,10 +52,14 @@ export const clientUnresolved: Rule = {
           ? t('it could not resolve {0}', quotedList(hosts))
           : t('it could not resolve a name in its connect string'),
       fix: () => [
-        lookUpHosts(t("Look the name up on the client's host, or inside its container."), hosts, []),
-        t(
-          "If the name is wrong, correct the connect string. Otherwise check DNS and /etc/hosts. A container's or pod's name resolves only while it runs, and only in its own network.",
-        ),
+        pod && lookUp.command ? { ...lookUp, command: inPod(lookUp.command, pod) } : lookUp,
+        isCause && hadConnected
+          ? t(
+              'The client had connected before, so find out why DNS failed at that time. In Kubernetes, check the pods and events of CoreDNS in kube-system.',
+            )
+          : t(
+              "If the name is wrong, correct the connect string. Otherwise check DNS and /etc/hosts. A container's or pod's name resolves only while it runs, and only in its own network.",
+            ),
         verifyLogsAreClean(),
       ],
       evidence: attemptEvidence(attempts, disruption, t('the name did not resolve')),

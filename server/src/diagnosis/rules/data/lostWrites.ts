@@ -36,7 +36,7 @@ export const lostWrites: Rule = {
   doc: {
     title: 'Committed writes were lost',
     evidence:
-      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). The loss is probable if the leader started with another `dataLogDir`, and replayed no transaction after its snapshot. Without the earlier logs, the loss is probable if the service starts empty and then keeps refusing clients that have seen a newer zxid. The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
+      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). The loss is probable if the leader started with another `dataLogDir`, and replayed no transaction after its snapshot. Without the earlier logs, the loss is probable if the service starts empty and then keeps refusing clients that have seen a newer zxid, or if all pods start empty after earlier ones ran. The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
     lookalike:
       'Proposals that were never committed. A server that gives up newer transactions is reported, as a possible loss, only if a server with replaced data helped to elect the leader. A new ensemble at the address of an old one also refuses its clients.',
     fix: 'Restart no client yet. [Restore](#restore) the data from a server that has not joined since, or from a backup. After a change of directory, [repair the files](#repair-the-files): go back to the former one, and set later snapshots aside. Keep `dataDir` on a persistent volume, and out of `/tmp`.',
@@ -220,7 +220,7 @@ function recover(
 async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefined> {
   const emptied = await findEmptied(cluster);
   if (!emptied) return undefined;
-  const { start, refusal, until } = emptied;
+  const { start, refusal, earlier, until } = emptied;
   const { dataDir } = await directoriesAt(start.server, start.at);
   return [
     {
@@ -232,17 +232,19 @@ async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefine
       label: t('Data lost'),
       sentences: [
         t('ZooKeeper probably lost all its data.'),
-        t(
-          'It started with an empty database, but a client had already seen zxid {0}.',
-          String(refusal.fields['clientZxid']),
-        ),
+        refusal
+          ? t(
+              'It started with an empty database, but a client had already seen zxid {0}.',
+              String(refusal.fields['clientZxid']),
+            )
+          : t('{0} came back empty.', capitalised(formatServerList(cluster.servers))),
         isTemporary(dataDir) && t('Its dataDir is in /tmp, which the system clears.'),
       ],
       hedgedTexts: ['sentences'],
       fix: (deployment) => recover(deployment, 0n, [], true),
       evidence: [
         asEvidence(start, t('{0} found no data', serverName(start.server))),
-        asEvidence(refusal, t('a client that is ahead of the server was refused')),
+        earlier ?? asEvidence(refusal, t('a client that is ahead of the server was refused')),
       ],
     },
   ];

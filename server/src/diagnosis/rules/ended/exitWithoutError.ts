@@ -8,6 +8,7 @@ import { logsItsEnd, type ProcessEnd, processEndOf } from '../../../facts/ends/p
 import { reportedEndOf } from '../../../facts/ends/reportedEnds.ts';
 import { logCovering, systemLogsOf } from '../../../facts/ends/systemLog.ts';
 import { lastLineUpTo, lineOfRole, asEvidence, withRole } from '../../../facts/evidence.ts';
+import { evidenceOfReport } from '../../../facts/kubernetes/reports.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findFullHeap } from '../../../facts/pauses/fullHeap.ts';
@@ -36,7 +37,7 @@ export async function findExitWithoutError(
   const { report, certainty } = reported;
   if (report.how === 'failed') return certainty === 'proven' ? { ...end, exit: report } : end;
   if (report.how !== 'sigkill' && report.how !== 'sigterm') return undefined;
-  if (certainty !== 'proven') return end;
+  if (certainty !== 'proven' && !(report.source && report.at)) return end;
   return { ...end, how: report.how === 'sigkill' ? 'killed' : 'stopped', signal: report };
 }
 
@@ -61,6 +62,7 @@ export async function endEvidence(
     ),
   ];
   const report = signal ?? exit;
+  if (report?.source) return { evidence: [withRole('cause', evidenceOfReport(report.source))], moreEvidence };
   if (report) {
     const did = report.stop ? t('systemd stopped {0}', name) : t('{0} exited', name);
     return {

@@ -4,6 +4,7 @@ import { crashed } from './crashed.ts';
 import { jvmCrash } from './jvmCrash.ts';
 import { killed } from './killed.ts';
 import { notLaunched } from './notLaunched.ts';
+import { podNotStarted } from './podNotStarted.ts';
 import { probeRestart } from './probe.ts';
 import { restartLoop } from './restartLoop.ts';
 import { scriptReport } from './scriptReport.ts';
@@ -22,6 +23,7 @@ export const endedRules: readonly Rule[] = [
   unresponsive,
   endedUnclear,
   cameBackEmpty,
+  podNotStarted,
   restartLoop,
   notLaunched,
   startFailed,

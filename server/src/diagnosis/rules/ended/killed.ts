@@ -1,7 +1,9 @@
 import { t } from '@vscode/l10n';
 import { checkKernelLog } from '../../../advice/inspect.ts';
+import { askWhyPodEnded } from '../../../advice/pods.ts';
 import { restartIfStillOut, startUnlessStopIntended } from '../../../advice/restart.ts';
 import { askWhatRan } from '../../../advice/step.ts';
+import { podOf } from '../../../facts/kubernetes/pods.ts';
 import { formatNameList, serverName } from '../../../facts/names.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { collectedFilesOf, endEvidence, findExitWithoutError } from './exitWithoutError.ts';
@@ -35,10 +37,11 @@ export const killed: Rule = {
         formatNameList(missing, missing.length),
         name,
       );
+    const pod = podOf(outage.server, cluster);
     const isSlowStop = end.signal?.stop === 'timed-out';
     const finding: Finding = {
       // A missing line proves nothing: the GC log may be cut off, or come from a JVM that words it differently.
-      certainty: end.signal ? 'proven' : 'likely',
+      certainty: end.signal && !end.signal.isInferred ? 'proven' : 'likely',
       servers: [outage.server],
       label: t('Killed or crashed'),
       verbPhrase: t('was killed or crashed'),
@@ -52,7 +55,9 @@ export const killed: Rule = {
             )
           : [
               end.signal && askWhatRan(t('Find out who killed {0}.', name)),
-              text && (hasKernelLog ? text : checkKernelLog(text, servers)),
+              pod
+                ? askWhyPodEnded(outage, pod, cluster)
+                : text && (hasKernelLog ? text : checkKernelLog(text, servers)),
             ],
         (isSlowStop ? startUnlessStopIntended : restartIfStillOut)(deployment, servers),
       ],

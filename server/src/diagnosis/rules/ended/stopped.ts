@@ -1,8 +1,14 @@
 import { t } from '@vscode/l10n';
 import { checkLauncherLog } from '../../../advice/inspect.ts';
-import { startUnlessStopIntended } from '../../../advice/restart.ts';
+import { askWhyPodEnded, findWhoDeleted } from '../../../advice/pods.ts';
+import { startUnlessStopIntended, checkServing } from '../../../advice/restart.ts';
+import type { Cluster } from '../../../facts/cluster.ts';
+import { podOf } from '../../../facts/kubernetes/pods.ts';
+import { type Report, reportSentence } from '../../../facts/kubernetes/reports.ts';
+import { isDeletion, wasRolledOut } from '../../../facts/kubernetes/rollouts.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { Rule } from '../../rule.ts';
+import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import type { Finding, Rule } from '../../rule.ts';
 import { withEmptyReturn } from './cameBackEmpty.ts';
 import { collectedFilesOf, endEvidence, findExitWithoutError, readSyslogStep } from './exitWithoutError.ts';
 
@@ -15,12 +21,20 @@ export const stopped: Rule = {
   doc: {
     title: 'The server was stopped',
     evidence:
-      'The server logs its shutdown, its GC log ends with the heap summary that a JVM prints on a clean exit, systemd stops its unit, or systemd or Kubernetes reports SIGTERM.',
+      'The server logs its shutdown, its GC log ends with the heap summary that a JVM prints on a clean exit, systemd stops its unit, Kubernetes stops its container, or either reports SIGTERM. The reason that Kubernetes gives, such as `Evicted`, is quoted.',
     fix: 'If the stop was not planned, find out who sent SIGTERM: `journalctl`, or the events of the pod.',
   },
   async whyDown(outage, cluster) {
     const end = await findExitWithoutError(outage, cluster);
     if (end?.how !== 'stopped' || end.silentSince !== undefined) return undefined;
+    const evidence = await endEvidence(outage, end, cluster);
+    if (end.signal?.source && !end.signal.source.end)
+      return withEmptyReturn(outage, {
+        ...stopOfPod(outage, end.signal.source, cluster),
+        ...evidence,
+        certainty: end.signal.isInferred ? 'likely' : 'proven',
+      });
+    const pod = podOf(outage.server, cluster);
     const { syslog } = await collectedFilesOf(outage, cluster);
     return withEmptyReturn(outage, {
       certainty: 'proven',
@@ -36,26 +50,52 @@ export const stopped: Rule = {
             ? t('stopped with SIGTERM')
             : t('stopped: the server logged its shutdown'),
       fix: (deployment, servers) => [
-        syslog !== undefined
-          ? readSyslogStep(syslog, outage)
-          : {
-              ...checkLauncherLog(
-                deployment,
-                servers,
-                t(
-                  'If this was not planned, find out who stopped {0}. Check journalctl on its host, or the events of its pod.',
-                  serverName(outage.server),
+        pod
+          ? askWhyPodEnded(outage, pod, cluster)
+          : syslog !== undefined
+            ? readSyslogStep(syslog, outage)
+            : {
+                ...checkLauncherLog(
+                  deployment,
+                  servers,
+                  t(
+                    'If this was not planned, find out who stopped {0}. Check journalctl on its host, or the events of its pod.',
+                    serverName(outage.server),
+                  ),
                 ),
-              ),
-              asksWhatRan: true,
-            },
+                asksWhatRan: true,
+              },
         startUnlessStopIntended(deployment, servers),
       ],
       plannedRestart: 'yes',
       // The preceding lines are from a second process that failed to start, so only the GC log shows when
       // this one ended.
       ...(outage.lostRole.hasSecondStart && end.jvmEnd && { since: end.jvmEnd.at }),
-      ...(await endEvidence(outage, end, cluster)),
+      ...evidence,
     });
   },
 };
+
+/** Describes a stop by the kubelet. `report` is its reason, or else only the stop itself. */
+function stopOfPod(
+  { server, from }: ServerOutage,
+  report: Report,
+  cluster: Cluster,
+): Omit<Finding, 'certainty' | 'evidence'> {
+  const hasReason = report.event.reason !== 'Killing';
+  const check = wasRolledOut(server, from, from, cluster)
+    ? t('If the rollout was not planned, find out who changed the StatefulSet.')
+    : t('If this was not planned, find out what led to that report.');
+  return {
+    servers: [server],
+    label: t('Pod stopped'),
+    verbPhrase: t('was stopped by Kubernetes'),
+    verbPhraseForAll: () => t('were stopped by Kubernetes'),
+    ...(hasReason && { detail: reportSentence(report) }),
+    fix: (deployment, servers) => [
+      hasReason ? check : findWhoDeleted(servers),
+      checkServing(deployment, servers),
+    ],
+    plannedRestart: hasReason && !isDeletion(report) ? 'no' : 'yes',
+  };
+}

@@ -11,7 +11,7 @@ export const oomKilled: Rule = {
   doc: {
     title: "The kernel's OOM killer ended the server",
     evidence:
-      '`kubectl describe pod` says `OOMKilled`, systemd says `oom-kill`, or `dmesg` or syslog says `Killed process … (java)` as the process ends. The kill of another program or unit does not count.',
+      'Kubernetes says `OOMKilled`, systemd says `oom-kill`, or `dmesg` or syslog says `Killed process … (java)` as the process ends. The kill of another program or unit does not count.',
     lookalike:
       "The kill of another Java process or of a sidecar. The kill must coincide with the end of the server's process, and the pid or the container's name decides.",
     fix: 'Keep `-Xmx` at about 70 % of the memory limit or less, because the JVM also needs memory outside the heap. Without a limit, check what else uses the memory of the host. Then [restart](#restart) the server.',

@@ -10,6 +10,7 @@ import { closedCleanly } from './closedCleanly.ts';
 import { connectionLimit } from './connectionLimit.ts';
 import { localStall } from './localStall.ts';
 import { newerZxid } from './newerZxid.ts';
+import { podEnded } from './podEnded.ts';
 import { quorumLost } from './quorumLost.ts';
 import { sessionRequestTooLarge } from './requestTooLarge.ts';
 import { sessionResponseTooLarge } from './responseTooLarge.ts';
@@ -36,6 +37,7 @@ export const sessionRules: readonly Rule[] = [
   quorumLost,
   restoredSession,
   serverEnded,
+  podEnded,
   clientLink,
   localStall,
   clientEnded,

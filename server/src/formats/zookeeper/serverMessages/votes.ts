@@ -21,6 +21,8 @@ export class VoteTraces {
   /** Rounds up to this one belong to earlier elections. Each process counts rounds from 1. */
   #previousRound = 0;
   #round = 0;
+  /** Set until the first election after a start has ended. */
+  #isNewProcess = false;
 
   constructor(add: AddTrace) {
     this.#add = add;
@@ -31,6 +33,7 @@ export class VoteTraces {
       case 'process-started':
         this.#endElection();
         this.#previousRound = this.#round = 0;
+        this.#isNewProcess = true;
         break;
       case 'role-following':
       case 'role-leading':
@@ -49,6 +52,7 @@ export class VoteTraces {
 
   #endElection(): void {
     this.#election = undefined;
+    this.#isNewProcess = false;
     this.#firstSeen = new Map();
   }
 
@@ -72,6 +76,8 @@ export class VoteTraces {
       return;
     this.#round = Math.max(this.#round, round);
     this.#sent.add(key);
+    // A new process adopts the round of its peers, in which the process before it may have sent the same vote.
+    if (this.#isNewProcess && round > 1) return;
     const source = leader === ownId ? undefined : this.#firstSeen.get(vote);
     const cause = source && source.stamp > election.stamp ? source : election;
     this.#add(traceOf('cause', 'vote', key, cause));

@@ -1,0 +1,134 @@
+// Adjusts the findings about servers in pods to what Kubernetes shows, so that no other rule has to know it.
+import { t } from '@vscode/l10n';
+import { inPod, undoRollout } from '../advice/pods.ts';
+import { sentences } from '../advice/step.ts';
+import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
+import { podOf, serverContainerOf, serverPodsOf } from '../facts/kubernetes/pods.ts';
+import {
+  evidenceOfReport,
+  isNotable,
+  isWithin,
+  reportSentence,
+  reportsOfPod,
+} from '../facts/kubernetes/reports.ts';
+import { wasRolledOut } from '../facts/kubernetes/rollouts.ts';
+import { leaderLinkOf } from '../facts/links/leaderLink.ts';
+import { serverName } from '../facts/names.ts';
+import { MINUTE_MS } from '../protocol/units.ts';
+import { hedged } from './hedge.ts';
+import type { DiagnosedOutage } from './rule.ts';
+import { podNotStarted } from './rules/ended/podNotStarted.ts';
+import { leaderCutOff } from './rules/network/leaderCutOff.ts';
+import { networkTimeout } from './rules/network/timeout.ts';
+import { isLossOfContact, isNetworkFault, isOnlyProcessEnd } from './traits.ts';
+
+/** A report is quoted if it came this long before a fault, or after it: a lost node is noticed within a minute. */
+const NEAR = { beforeMs: 5 * MINUTE_MS, afterMs: MINUTE_MS };
+
+/** Adjusts the outages that began together. */
+export function inKubernetes(
+  outages: readonly DiagnosedOutage[],
+  cluster: Cluster,
+): readonly DiagnosedOutage[] {
+  if (serverPodsOf(cluster).size === 0) return outages;
+  const lacksPod = outages.some(({ joinFailure }) => joinFailure?.id === podNotStarted.id);
+  return outages.map((outage) => {
+    const { joinFailure, ...rest } = outage;
+    // A pod that does not run has no address, and its name does not resolve.
+    if (lacksPod && !outage.isOwnFault && joinFailure && isNetworkFault(joinFailure)) return rest;
+    const leader = isLossOfContact(outage.cause) ? leaderLinkOf(outage, cluster).leader : undefined;
+    const ends = [...new Set([outage.server, leader ?? outage.server])];
+    return afterRollout(withNearReport(withCpuDoubt(outage, ends, cluster), ends, cluster), cluster);
+  });
+}
+
+const coresOf = (limit: string): number => parseFloat(limit) / (limit.endsWith('m') ? 1000 : 1);
+
+/** A throttled server keeps logging, and times out as if it were cut off. A whole core does not starve it. */
+function withCpuDoubt(outage: DiagnosedOutage, ends: readonly Server[], cluster: Cluster): DiagnosedOutage {
+  const { cause } = outage;
+  if (cause.certainty !== 'likely' || ![networkTimeout.id, leaderCutOff.id].includes(cause.id)) return outage;
+  const [tightest] = ends
+    .flatMap((server) => {
+      const pod = podOf(server, cluster);
+      const limit = serverContainerOf(pod?.described)?.cpuLimit;
+      const wasResized = reportsOfPod(pod, cluster).some(({ event }) => event.reason.startsWith('Resize'));
+      const cores = limit ? coresOf(limit) : Infinity;
+      return pod && (cores < 1 || wasResized || !pod.described) ? { server, pod, limit, cores } : [];
+    })
+    .sort((a, b) => a.cores - b.cores || 0);
+  if (!tightest) return outage;
+  const { server, pod, limit } = tightest;
+  const verbPhrase = ends[1]
+    ? t('lost contact with {0} (both sides timed out)', serverName(ends[1]))
+    : t('lost contact with its followers (both sides timed out)');
+  const check = {
+    text: t(
+      'Check whether the container was throttled: compare nr_throttled with nr_periods. If so, raise its CPU limit.',
+    ),
+    command: inPod(
+      'cat /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat',
+      limit ? pod : { ...pod, name: undefined },
+    ),
+  };
+  const guess = {
+    label: t('Timeout'),
+    verbPhrase,
+    verbPhraseForAll: lostContact,
+    text: verbPhrase,
+    suspects: limit
+      ? t('the CPU limit of {0} ({1}), or a network fault', serverName(server), limit)
+      : t('a network fault, or a CPU limit'),
+  };
+  const fix: typeof cause.fix = (deployment, servers) => [check, cause.fix(deployment, servers)];
+  return { ...outage, cause: hedged({ ...cause, certainty: 'possible', guess, fix }) };
+}
+
+const lostContact = (): string => t('lost contact with the leader');
+
+/** Quotes the nearest report about the pods of a fault whose reason is open. */
+function withNearReport(outage: DiagnosedOutage, ends: readonly Server[], cluster: Cluster): DiagnosedOutage {
+  const { cause, from, to } = outage;
+  if (!isLossOfContact(cause) && !(isOnlyProcessEnd(cause) && cause.plannedRestart === 'maybe'))
+    return outage;
+  if (cause.isEffect) return outage;
+  const [report] = ends
+    .flatMap((server) => {
+      // What came before a server last joined belongs to an earlier outage.
+      const joinedAt = server.periods.findLast(
+        (period) => isServing(period) && period.from < from,
+      )?.servingFrom;
+      const since = Math.max(from - NEAR.beforeMs, joinedAt ?? -Infinity);
+      return reportsOfPod(podOf(server, cluster), cluster).filter(
+        (other) =>
+          isNotable(other) &&
+          isWithin(other, since, Math.min(outage.isOpen ? Infinity : to, from + NEAR.afterMs)),
+      );
+    })
+    .sort((a, b) => Math.abs(a.at - from) - Math.abs(b.at - from));
+  if (!report) return outage;
+  const evidence = [cause.evidence[0], evidenceOfReport(report), ...cause.evidence.slice(1)];
+  return {
+    ...outage,
+    cause: { ...cause, detail: sentences(cause.detail, reportSentence(report)), evidence },
+  };
+}
+
+/** Puts undoing a rollout first, if a server cannot start and a pod of that rollout has never served. */
+function afterRollout(outage: DiagnosedOutage, cluster: Cluster): DiagnosedOutage {
+  const { joinFailure, isOpen, from, isOwnFault } = outage;
+  const isStuck = (server: Server): boolean => {
+    const last = server.periods.findLast(isServing);
+    return (
+      last !== undefined &&
+      last !== server.periods.at(-1) &&
+      wasRolledOut(server, last.to, Math.min(last.to, from), cluster)
+    );
+  };
+  if (!isOpen || !isOwnFault || !joinFailure || !cluster.members.some(isStuck)) return outage;
+  const fix: typeof joinFailure.fix = (deployment, servers) => [
+    undoRollout(),
+    joinFailure.fix(deployment, servers),
+  ];
+  return { ...outage, joinFailure: { ...joinFailure, fix } };
+}

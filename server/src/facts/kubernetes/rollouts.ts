@@ -1,0 +1,71 @@
+import { cached } from '../../log/cached.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
+import { ordinalOf } from '../../zookeeper/kubernetes/podNames.ts';
+import { type Cluster, isServing, type Server } from '../cluster.ts';
+import { REPORT_SLACK_MS } from '../ends/endReport.ts';
+import { endsInKubernetes } from '../ends/kubernetes.ts';
+import { type ServerOutage, peerReportOf } from '../outages/outages.ts';
+import { periodsInRole } from '../roles/periods.ts';
+import { podOf } from './pods.ts';
+import { isWithin, nextStartOf, type Report, reportsOfPod } from './reports.ts';
+
+/** A rollout goes on to the next pod within this time. */
+const MAX_STEP_MS = 10 * MINUTE_MS;
+
+/** Whether a StatefulSet deleted a pod, as it does in a rollout and when it is scaled down. */
+export const isDeletion = (report: Report | undefined): boolean =>
+  report?.event.reason === 'SuccessfulDelete';
+
+/** Finds the last deletion of a server's running pod in a span. That of a failed pod stops no container. */
+export const deletionIn = (server: Server, from: number, to: number, cluster: Cluster): Report | undefined =>
+  endsInKubernetes(cluster).findLast(
+    ({ server: own, source, at = NaN, until = at }) =>
+      own?.node === server.node &&
+      isDeletion(source) &&
+      at <= to + REPORT_SLACK_MS &&
+      until >= from - REPORT_SLACK_MS,
+  )?.source;
+
+/** Whether a deleted pod was created again within some time. */
+export const isReplaced = (server: Server, { at }: Report, cluster: Cluster, withinMs = MINUTE_MS): boolean =>
+  nextStartOf(server, at, cluster) < at + withinMs ||
+  reportsOfPod(podOf(server, cluster), cluster).some(
+    (report) => /Create$|Schedul/.test(report.event.reason) && isWithin(report, at, at + withinMs),
+  );
+
+/** Whether a rollout replaced a server's pod in a span. */
+export function wasRolledOut(server: Server, from: number, to: number, cluster: Cluster): boolean {
+  const deletion = deletionIn(server, from, to, cluster);
+  return deletion !== undefined && isReplaced(server, deletion, cluster);
+}
+
+/** Whether the logs begin as after a rollout: from the last pod to the first, each after the one before joined. */
+const beginInTurn = cached((cluster: Cluster): boolean => {
+  const starts = cluster.members
+    .map((server) => {
+      const pod = podOf(server, cluster);
+      const isNew = !pod?.described?.containers.some(({ restarts }) => restarts);
+      const at = (isNew && periodsInRole(server, 'starting')[0]?.from) || NaN;
+      const joinedAt = server.periods.find((period) => period.from >= at && isServing(period))?.from ?? NaN;
+      return { ordinal: ordinalOf(pod?.name ?? ''), at, joinedAt };
+    })
+    .sort((a, b) => b.ordinal - a.ordinal);
+  return (
+    starts.length > 2 &&
+    starts.slice(1).every(({ ordinal, at }, index) => {
+      const gapMs = at - (starts[index]?.joinedAt ?? NaN);
+      return ordinal >= 0 && gapMs > 0 && gapMs <= MAX_STEP_MS;
+    })
+  );
+});
+
+/** Lists the servers of the rollout that began an outage. Empty if there was none. */
+export function serversOfRollout(outage: ServerOutage, cluster: Cluster): readonly Server[] {
+  const { server, from } = outage;
+  if (wasRolledOut(server, from, from, cluster))
+    return cluster.members.filter((other) =>
+      wasRolledOut(other, from - MAX_STEP_MS, from + MAX_STEP_MS, cluster),
+    );
+  const isBeforeLog = peerReportOf(outage) && from < (periodsInRole(server, 'starting')[0]?.from ?? NaN);
+  return isBeforeLog && beginInTurn(cluster) ? cluster.members : [];
+}

@@ -1,0 +1,69 @@
+// Names what Kubernetes reported as a fault began. Like an action, that is a fact in time.
+import { t } from '@vscode/l10n';
+import { suddenFaultOf } from '../../diagnosis/onsets.ts';
+import { SLACK_MS } from '../../facts/actions/action.ts';
+import { LEAD_MS } from '../../facts/actions/justBefore.ts';
+import type { Cluster } from '../../facts/cluster.ts';
+import { podOf, podOfLog } from '../../facts/kubernetes/pods.ts';
+import { isNotable, isWithin, objectOf, type Report, reportsOfPod } from '../../facts/kubernetes/reports.ts';
+import { serverName } from '../../facts/names.ts';
+import { only } from '../../log/listsBy.ts';
+import { startOf } from '../../protocol/findingVerdict.ts';
+import type { Incident, IncidentLine, LineLocation, PrecedingAction } from '../../protocol/incidents.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
+import { eventText } from '../../zookeeper/kubernetes/output.ts';
+import type { Masker } from '../text/masker.ts';
+import { shortened } from '../text/shortened.ts';
+import { clientIn, type Finding } from './faults.ts';
+
+const MAX_QUOTE_LENGTH = 80;
+
+export const lineOfReport = (report: Report, mask: Masker): IncidentLine => ({
+  uri: report.file.uri,
+  line: report.event.line,
+  instant: report.at,
+  ...(!report.isExact && { undated: true }),
+  ...(report.age && { age: report.age }),
+  node: objectOf(report),
+  text: mask(eventText(report.event)),
+});
+
+const isOn = ({ file, event }: Report, line: LineLocation | undefined): boolean =>
+  file.uri === line?.uri && event.line === line.line;
+
+/**
+ * Finds the report that a client's finding lacks: the one that explains the outage `behind` it, or else the only
+ * one about the failed pod just before. A server's finding quotes its own.
+ */
+export function nameReport(
+  finding: Finding,
+  behind: Incident | undefined,
+  cluster: Cluster,
+  mask: Masker,
+): PrecedingAction[] {
+  if (!cluster.kubernetes?.length || 'undated' in finding) return [];
+  const outage = behind?.outages.findLast(
+    ({ fault, node, from }) => fault && node === finding.cause.servers[0]?.node && from <= finding.to,
+  );
+  const client = suddenFaultOf(finding.cause) && clientIn(finding, cluster);
+  const reports = reportsOfPod(
+    outage ? podOf(outage, cluster) : client && podOfLog(client, cluster),
+    cluster,
+  );
+  const from = outage?.from ?? startOf(finding);
+  const to = outage?.from ?? finding.beganBy ?? from;
+  const report =
+    reports.find((other) => isOn(other, outage?.at)) ??
+    only(reports.filter((other) => isNotable(other) && isWithin(other, from - LEAD_MS, to + SLACK_MS)));
+  if (!report || (!outage && isOn(report, finding.cause.at))) return [];
+  const line = lineOfReport(report, mask);
+  const quote = quoteLog(shortened(line.text, MAX_QUOTE_LENGTH));
+  const words = outage
+    ? t(
+        'As {0} went down, Kubernetes reported {1}.',
+        serverName({ node: outage.node, myid: outage.myid }),
+        quote,
+      )
+    : t('At about that time, Kubernetes reported {0} for its pod.', quote);
+  return [{ form: 'just-before', words, hosts: [objectOf(report)], lines: [line] }];
+}

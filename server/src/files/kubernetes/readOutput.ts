@@ -1,0 +1,70 @@
+import { t } from '@vscode/l10n';
+import { mebibytes } from '../../decoders/unpack/limits.ts';
+import { HEAD_BYTES } from '../../formats/detect.ts';
+import { cachedAsync } from '../../log/cached.ts';
+import { plainText, withoutMargin } from '../../log/copiedText.ts';
+import { bytesAt, yieldingSource } from '../../reading/source/byteSource.ts';
+import { eachLine } from '../../reading/text/lines.ts';
+import { ObjectListReader, objectSyntaxOf } from '../../zookeeper/kubernetes/objectLists.ts';
+import { endEvents, eventText, type KubernetesOutput } from '../../zookeeper/kubernetes/output.ts';
+import { TableReader } from '../../zookeeper/kubernetes/tables.ts';
+import type { Attachment } from '../attachment.ts';
+
+export const MAX_OUTPUT_BYTES = 256 << 20;
+const MAX_OBJECTS = 200_000;
+const MAX_ROW_LENGTH = 8_000;
+/** kubectl writes no aliases. */
+const YAML_LIMITS = { maxAliases: 16, maxDepth: 64 };
+
+export interface ReadOutput extends KubernetesOutput {
+  /** Why a part of the file, or all of it, was not read. */
+  readonly problem?: string;
+}
+
+export const tooLargeText = (): string =>
+  t(
+    'it is larger than {0}. Save one namespace at a time, and a dump with --output-directory',
+    mebibytes(MAX_OUTPUT_BYTES),
+  );
+
+async function yamlParser(): Promise<(text: string) => unknown> {
+  const { load } = await import('js-yaml');
+  return (text) => load(text, YAML_LIMITS);
+}
+
+/** Reads the events and pods in any output of kubectl. Rejects with an I/O error. */
+export const readKubernetesOutput = cachedAsync(({ read, margin }: Attachment) =>
+  read(async (source): Promise<ReadOutput> => {
+    const output: KubernetesOutput = { events: [], pods: [] };
+    if (source.size > MAX_OUTPUT_BYTES) return { ...output, problem: tooLargeText() };
+    const syntax = objectSyntaxOf((await bytesAt(source, 0, HEAD_BYTES)).toString());
+    const reader = syntax
+      ? new ObjectListReader(output, syntax === 'yaml' ? await yamlParser() : undefined)
+      : new TableReader(output);
+    const isFull = (): boolean => output.events.length + output.pods.length >= MAX_OBJECTS;
+    let line = 0;
+    await eachLine(yieldingSource(source), ({ buffer, byteOffset }, start, end) => {
+      if (isFull()) return;
+      const text = Buffer.from(buffer, byteOffset + start, end - start).toString();
+      const row = syntax ? text : withoutMargin(plainText(text.slice(0, MAX_ROW_LENGTH)), margin);
+      reader.take(row.trimEnd(), line++);
+    });
+    const damagedLine = reader.finish();
+    const problem = isFull()
+      ? t('it has more than {0} events and pods', MAX_OBJECTS)
+      : damagedLine !== undefined && t('it is cut short or damaged after line {0}', damagedLine + 1);
+    return { ...output, ...(problem && { problem }) };
+  }),
+);
+
+/** Returns a file's text with only what Kubernetes reported, so that a search finds nothing of a pod's environment. */
+export async function reportedText(file: Attachment): Promise<Buffer> {
+  const { events, pods } = await readKubernetesOutput(file);
+  const ends = pods.flatMap((pod) =>
+    pod.containers.flatMap((container) => container.ends.flatMap((end) => endEvents(pod, container, end))),
+  );
+  const lines: string[] = [];
+  for (const event of [...events, ...ends])
+    lines[event.line] = `${lines[event.line] ?? ''} ${event.kind}/${event.name} ${eventText(event)}`;
+  return Buffer.from(lines.join('\n'));
+}

@@ -1,0 +1,120 @@
+// What is kept of kubectl's output. It has no field for a pod's environment or command, which may hold secrets.
+
+/** An event, or a status of a pod. All texts are untrusted, times are in ms, and lines count from 0. */
+export interface KubernetesEvent {
+  readonly line: number;
+  readonly namespace: string | undefined;
+  /** In lower case: `pod`, `statefulset`. */
+  readonly kind: string;
+  readonly name: string;
+  readonly reason: string;
+  readonly message: string;
+  readonly isWarning: boolean;
+  readonly count: number;
+  /** Its first and last time. A table has rounded ages instead: `3m4s`. Empty if unknown. */
+  readonly times: readonly (number | string)[];
+  readonly isStatus?: true;
+}
+
+export interface ContainerEnd {
+  readonly line: number;
+  readonly reason: string;
+  readonly exitCode: number | undefined;
+  readonly at: number | undefined;
+}
+
+export interface Container {
+  readonly name: string;
+  readonly ports: readonly number[];
+  readonly restarts: number | undefined;
+  /** When its latest process started. */
+  readonly startedAt: number | undefined;
+  readonly ends: readonly ContainerEnd[];
+  readonly memoryLimit: string | undefined;
+  readonly cpuLimit: string | undefined;
+  /** Of the liveness probe: `delay=10s timeout=5s period=10s`. */
+  readonly probeTiming: string | undefined;
+  /** Where it mounts a PersistentVolumeClaim. */
+  readonly claimedPaths: readonly string[];
+  readonly isInit: boolean;
+}
+
+export interface DescribedPod {
+  readonly name: string;
+  readonly namespace: string | undefined;
+  readonly node: string | undefined;
+  readonly containers: readonly Container[];
+}
+
+export interface KubernetesOutput {
+  readonly events: KubernetesEvent[];
+  readonly pods: DescribedPod[];
+}
+
+/** Reads one form of output, line by line. */
+export interface OutputReader {
+  take(text: string, line: number): void;
+  /** Returns the first line of what could not be read, if there is any. */
+  finish(): number | undefined;
+}
+
+/** The annotation with which `kubectl rollout restart` replaces pods. */
+export const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
+
+const MAX_MESSAGE_LENGTH = 400;
+
+export const asMessage = (text = ''): string =>
+  text.slice(0, MAX_MESSAGE_LENGTH).replaceAll(/\s+/g, ' ').trim();
+
+/** Names are shown without the marks of log text, so they must not be able to hold a sentence. */
+export const asName = (text = ''): string | undefined => /^\w[\w.-]{0,252}$/.exec(text)?.[0];
+
+export const asQuantity = (text = ''): string | undefined => /^[\d.]{1,15}[a-z]{0,2}$/i.exec(text)?.[0];
+
+/** Kubernetes writes the year 1 or 1970 for an unknown time. */
+export const asTime = (text = ''): number | undefined =>
+  /\b2\d{3}\b/.test(text) ? Date.parse(text) || undefined : undefined;
+
+/** Presents a status of a pod as an event. Empty without a reason. */
+export const statusEvents = (
+  { name, namespace }: Pick<DescribedPod, 'name' | 'namespace'>,
+  line: number,
+  reason: string | undefined,
+  message: string | undefined,
+  at?: number,
+): KubernetesEvent[] =>
+  reason && (reason === RESTARTED_AT || /^[\w:/]{1,80}$/.test(reason))
+    ? [
+        {
+          line,
+          namespace,
+          kind: 'pod',
+          name,
+          reason,
+          message: asMessage(message),
+          isWarning: reason !== RESTARTED_AT,
+          count: 1,
+          times: at === undefined ? [] : [at],
+          isStatus: true,
+        },
+      ]
+    : [];
+
+/** Presents the end of a container as an event, with Kubernetes' names for its fields. */
+export const endEvents = (pod: DescribedPod, container: Container, end: ContainerEnd): KubernetesEvent[] =>
+  statusEvents(
+    pod,
+    end.line,
+    end.reason,
+    [
+      `container ${container.name}`,
+      end.exitCode !== undefined && `exitCode ${end.exitCode}`,
+      end.reason === 'OOMKilled' && container.memoryLimit && `limits.memory ${container.memoryLimit}`,
+    ]
+      .filter(Boolean)
+      .join(', '),
+    end.at,
+  );
+
+export const eventText = ({ reason, message }: KubernetesEvent): string =>
+  message === '' ? reason : `${reason}: ${message}`;
