@@ -7,6 +7,7 @@ import { pack } from 'tar-stream';
 export const packedSamples = {
   'sample-incident.tar.zst': 'samples/recorded/incident',
   'kafka-incident.tar.zst': 'samples/recorded/kafka',
+  'kubernetes-incident.tar.zst': 'samples/recorded/kubernetes',
   'firewall-incident.tar.zst': 'samples/recorded/firewall',
   'tcpmon-incident.tar.zst': 'samples/incident',
 };

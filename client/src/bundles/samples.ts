@@ -12,6 +12,8 @@ export const SAMPLES = {
   firewall: { archive: 'firewall-incident.tar.zst', log: 'shop-1/checkout.log', line: 663 },
   /** Three real brokers and three servers. It opens where the controller learns that its session expired. */
   kafka: { archive: 'kafka-incident.tar.zst', log: 'mq3/server.log', line: 492 },
+  /** Three real pods, with their states and events. It opens at a client's first error. */
+  kubernetes: { archive: 'kubernetes-incident.tar.zst', log: 'indexer-558984c754-4db9j/app.log', line: 64 },
   /** One generated hour, with tcpmon exports. It opens at the leader's read timeout. */
   tcpmon: { archive: 'tcpmon-incident.tar.zst', log: 'zk-9-node-143/zookeeper.log', line: 227 },
 } satisfies Record<string, Sample>;

@@ -14,6 +14,7 @@ export async function chooseSample(services: Services): Promise<void> {
     [
       { label: 'ZooKeeper', description: t('Why did a follower drop out twice?'), sample: SAMPLES.incident },
       { label: 'Kafka', description: t('Why did a broker lose its session?'), sample: SAMPLES.kafka },
+      { label: 'Kubernetes', description: t('Why did a commit fail?'), sample: SAMPLES.kubernetes },
       { label: 'Syslog', description: t('Why did three orders fail?'), sample: SAMPLES.firewall },
       { label: 'tcpmon', description: t('Was it a GC pause or the network?'), sample: SAMPLES.tcpmon },
     ],
