@@ -293,3 +293,14 @@ describe('the overview ruler', () => {
     assert.ok(errors.length <= 1_000 && (errors.at(-1) ?? 0) > 4_990);
   });
 });
+
+it("keeps the pod and the logger's time of a client's line in a shared file", async () => {
+  const lines = [0, 1, 0, 1].map(
+    (pod, second) =>
+      `[pod/mq-${pod}/kafka] 2024-03-01T09:00:0${second}.001234567Z [2024-03-01 10:00:0${second},000] INFO Rolled a segment`,
+  );
+  assert.match(
+    (await drawn(lines))[1] ?? '',
+    /^\[pod\/mq-1\/kafka\]\D+10:00:01,000\W+INFO Rolled a segment$/,
+  );
+});

@@ -10,7 +10,8 @@ import type { LogFile } from './logFile.ts';
 export async function partAt(log: LogFile, line: number, control?: TaskControl): Promise<LogFile> {
   if (!log.parts) return log;
   if (log.quoted) return log.parts.find(({ quoted }) => quoted?.has(line)) ?? log;
-  const timeIndex = await log.timeIndex(control);
+  // Any index finds a line, and those of logs with prefixes are built together anyway.
+  const timeIndex = await (log.parts.find(({ dialect }) => dialect.prefix) ?? log).timeIndex(control);
   const text = (await log.read((source) => readLineByNumber(source, timeIndex, line))) ?? '';
   let nearest: { readonly part: LogFile; readonly line: number } | undefined;
   for (const part of log.parts.filter(({ isOwn }) => isOwn?.(text) !== false)) {

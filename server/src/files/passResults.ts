@@ -53,7 +53,10 @@ export async function runPass<Name extends PassName>(
   const file = log.sharedFile?.();
   if (name === 'clientLines' && file?.dialect.parts?.includes(dialect) && !log.hasBlankedLines) {
     const lines = (await readOnce(file, 'clientLinesOfParts', control)).get(dialect.name);
-    if (lines) return lines as PassResult<Name>;
+    // Its last line may be far from the end of the file.
+    const range =
+      lines?.lines.length && lines.lastStamp === undefined && (await log.timeIndex(control)).range;
+    if (lines) return (range ? { ...lines, lastStamp: range.max } : lines) as PassResult<Name>;
   }
   // A worker thread detects the dialect from the file alone, so it would miss `restamp`'s corrections.
   const fromThread =

@@ -105,7 +105,9 @@ export async function compactLines(
   if (!document) return null;
   const file = orGenericLog(await editor.workspace.catalogue.find(sourceUriOf(params.uri)));
   const parts = (isLog(file) && file.parts) || [];
-  const isShared = document.log.recognition.parts?.some(({ isFromOwnServer }) => isFromOwnServer);
+  const isShared =
+    parts.some(({ dialect }) => dialect.prefix) ||
+    document.log.recognition.parts?.some(({ isFromOwnServer }) => isFromOwnServer);
   return compactView(
     document.source,
     document.dialect,

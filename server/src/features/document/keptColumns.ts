@@ -25,17 +25,25 @@ export function recordColumns(
   if (start < 0) start = line.indexOf(UNESCAPED_START.exec(message)?.[0] ?? '\n');
   if (start < 0) return [];
   if (dialect.clients) start = skipHeader(line, start);
+  const { source = '', columnOf } = dialect.unwrap?.(line) ?? {};
   const header = { start: 0, end: start };
+  const ownHeader = { start: columnOf?.(0) ?? 0, end: start };
   const colours = (dialect.colours?.([line])[0] ?? []).filter(({ end }) => end <= start);
   const timestamp = colours.find(({ kind }) => kind === 'timestamp');
-  const time = findColumns(line, TIME_OF_DAY, timestamp ?? header) ?? timestamp;
+  const time =
+    findColumns(line, TIME_OF_DAY, timestamp ?? ownHeader) ??
+    timestamp ??
+    findColumns(line, TIME_OF_DAY, header);
   if (!time) return [];
   const level =
     colours.find(({ kind }) => kind === 'error' || kind === 'warning' || kind === 'info') ??
     findColumns(line, LEVEL, header);
   const kept = [time, level, ...messageColumns(line, start)];
   if (isShared) {
-    const prefixEnd = Math.min(timestamp?.start ?? 0, level?.start ?? start);
+    const prefixEnd =
+      dialect.prefix && !timestamp
+        ? line.indexOf(' ', line.indexOf(source) + source.length) + 1
+        : Math.min(timestamp?.start ?? 0, level?.start ?? start);
     kept.push(prefixEnd > 1 ? { start: 0, end: prefixEnd - 1 } : findColumns(line, MYID, header));
   }
   return kept.filter((part) => part !== undefined);

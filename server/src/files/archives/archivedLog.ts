@@ -224,8 +224,11 @@ export async function firstStampOf(log: LogFile): Promise<Stamp | undefined> {
   return (await first.decoded?.samples?.firstStamps())?.find(Boolean) ?? cachedFirstStamp(log);
 }
 
-const cachedFirstStamp = cachedAsync((log: LogFile) =>
-  log.read((source) => readFirstStamp(source, log.dialect)),
+const cachedFirstStamp = cachedAsync(
+  async (log: LogFile) =>
+    (await log.read((source) => readFirstStamp(source, log.dialect))) ??
+    // In a shared file, a log may begin anywhere.
+    (log.dialect.prefix && (await log.timeIndex()).range?.min),
 );
 
 /** Most logs have a timestamp within this many bytes. */
