@@ -182,7 +182,7 @@ async function withConfiguration(file: RecognisedFile, path: string | undefined)
 }
 
 /** Reads a file's head. Undefined if there is no such readable file. */
-async function tryReadHead(path: string): Promise<string | undefined> {
+export async function tryReadHead(path: string): Promise<string | undefined> {
   try {
     if (!(await statOf(path)).isFile()) return undefined;
     return await readTextHead(path, HEAD_BYTES);

@@ -214,10 +214,20 @@ class ZoneEvidence {
       : undefined;
   }
 
-  /** Returns the time zone of another log in the same file, since one process wrote both. */
-  inFile({ uri }: LogFile): FoundZone | undefined {
+  /** Returns the time zone of another log of the same host in the same file. */
+  inFile({ uri, stated }: LogFile): FoundZone | undefined {
     const all = uri.includes('#') ? this.#inFile.get(fileOf(uri)) : undefined;
-    return all && zoneFromNearby(this.#zoneIn(all.filter((other) => other.uri !== uri && hasOffset(other))));
+    return (
+      all &&
+      zoneFromNearby(
+        this.#zoneIn(
+          all.filter(
+            (other) =>
+              other.uri !== uri && hasOffset(other) && (!stated || other.stated?.host === stated.host),
+          ),
+        ),
+      )
+    );
   }
 
   /** The time zone that the other excerpts of the same notes suggest. */
