@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { type CommandEffect, editedFile, effectOf } from '../../server/src/log/commands.ts';
 import { maskSecrets } from '../../server/src/log/secrets.ts';
+import { expressionsIn, isSlow } from '../support/steps.ts';
 
 const linesOf = (text: string): string[] => text.split('\n').map((line) => line.trim());
 
@@ -59,6 +60,9 @@ describe('what a command does', () => {
         [],
       ),
     );
+
+  it('is read without a slow pattern', () =>
+    assert.deepEqual(expressionsIn(() => effectOf('sudo sh -c "ls; frob"', true)).filter(isSlow), []));
 
   it('is to edit a file, unless that is a draft or a backup', () => {
     const edits = `vim /conf/zoo.cfg
