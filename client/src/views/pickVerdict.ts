@@ -5,13 +5,14 @@ import {
   type Incident,
   type LineLocation,
   textWidth,
+  trafficRows,
   writerNames,
 } from '#protocol';
 
 /** One statement at the top of the quick pick. */
 export interface VerdictRow {
   readonly key: string;
-  readonly role: 'state' | 'cause' | 'action';
+  readonly role: 'state' | 'cause' | 'traffic' | 'action';
   readonly icon: string;
   readonly text: string;
   /** The end of a long statement, which takes a second line. */
@@ -33,11 +34,19 @@ export function wrapped(text: string, width: number): { text: string; rest?: str
   return { text: text.slice(0, end), rest: text.slice(end).trim() };
 }
 
-/** Lists the statements of the verdict: ZooKeeper's state, what happened, and what came just before. */
+/** Lists the statements of the verdict: ZooKeeper's state, what happened, the traffic, and what came just before. */
 export const verdictRows = (answer: Correlation): VerdictRow[] =>
   [
     ...stateRow(answer),
     ...causeRows(answer),
+    ...trafficRows(answer.incident).map((at, index): VerdictRow => ({
+      key: `traffic ${index}`,
+      role: 'traffic',
+      icon: 'arrow-swap',
+      text: at.words,
+      description: '',
+      at,
+    })),
     ...(answer.incident?.precededBy ?? []).map(({ words, lines: [at] }, index): VerdictRow => ({
       key: `action ${index}`,
       role: 'action',

@@ -21,22 +21,34 @@ function tcpdump({ members }: Deployment, output: string): string {
   return `tcpdump -i any -s 96 -C 100 -W 5 ${output} '${ports.map((port) => `port ${port}`).join(' or ')}'`;
 }
 
-export const capturePackets = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
-  text: t(
-    'To see packet loss next time, capture the quorum ports on {0}. The capture keeps its last 500 MB.',
-    formatTargets(deployment, servers),
-  ),
-  command: tcpdump(deployment, '-w /var/tmp/zookeeper.pcap'),
-  needsNewLogs: true,
-  servers,
-});
+/** Leaves out the servers that already have a capture of the fault. Undefined if all have one. */
+function withoutCapture({ capturedOn = [] }: Deployment, all: readonly Server[]): Server[] | undefined {
+  const servers = all.filter((server) => !capturedOn.some(({ node }) => node === server.node));
+  return servers.length > 0 || all.length === 0 ? servers : undefined;
+}
+
+export function capturePackets(deployment: Deployment, ends: readonly Server[]): AdviceStep | undefined {
+  const servers = withoutCapture(deployment, ends);
+  if (!servers) return undefined;
+  return {
+    text: t(
+      'To see packet loss next time, capture the quorum ports on {0}. The capture keeps its last 500 MB.',
+      formatTargets(deployment, servers),
+    ),
+    command: tcpdump(deployment, '-w /var/tmp/zookeeper.pcap'),
+    needsNewLogs: true,
+    servers,
+  };
+}
 
 /**
  * Builds a script that records evidence for the next occurrence. It captures packets until Ctrl+C, then saves
  * the kernel log and the server's state, and writes only into a new folder. It sends `srvr`, the only command
  * that every version allows by default.
  */
-export function recordNextTime(deployment: Deployment, servers: readonly Server[]): AdviceStep {
+export function recordNextTime(deployment: Deployment, ends: readonly Server[]): AdviceStep | undefined {
+  const servers = withoutCapture(deployment, ends);
+  if (!servers) return undefined;
   const srvr = commonValue(deployment, servers, ({ client }) =>
     client?.needsTls ? undefined : fourLetterCommand('srvr', hostArg(client?.host), client?.port),
   );

@@ -23,6 +23,8 @@ export interface DeployedServer extends Installation {
 /** The state of an ensemble at the end of the logs, used to tailor advice. Any part may be unknown. */
 export interface Deployment {
   readonly members: readonly DeployedServer[];
+  /** The servers whose packet captures already cover the fault. */
+  readonly capturedOn?: readonly { readonly node: string }[] | undefined;
   /** Whether the available servers would still form a quorum without `servers`. Undefined if unknown. */
   hasQuorumWithout(servers: readonly Server[]): boolean | undefined;
   /** Whether the other servers could form a quorum if they all ran. True if their number is unknown. */

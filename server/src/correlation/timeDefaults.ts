@@ -1,12 +1,11 @@
 import { t } from '@vscode/l10n';
+import { zoneOfAnswers } from '../facts/clocks/answerZone.ts';
 import type { ZoneSource } from '../log/clock.ts';
 import type { Span } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { commonZone } from '../workspace/clocks/commonZone.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { sampledStamps, spanOfTimes } from '../workspace/clocks/sampledStamps.ts';
-import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 
 /** Supplies what a typed time leaves out. Each part is read only if it is needed. */
@@ -54,22 +53,6 @@ export const defaultsOfLog = (log: Pick<DatedLog, 'log' | 'clock'>): TimeDefault
   zone: () => Promise.resolve(log.clock.zone),
   span: () => spanOfLogs([log]),
 });
-
-/**
- * Returns the time zone in which answers are printed: that of most servers or, without their logs, of most clients.
- * The first wins a tie.
- */
-export function zoneOfAnswers({
-  members,
-  clocks,
-  clients = [],
-}: Pick<Ensemble, 'members' | 'clocks' | 'clients'>): ZoneSource | undefined {
-  const ofServers = members.flatMap(
-    ({ node }) => clocks.get(node.logs.find(({ dialect }) => dialect.catalogue)?.uri ?? '')?.zone ?? [],
-  );
-  const zones = ofServers.length > 0 ? ofServers : clients.map(({ clock }) => clock.zone);
-  return [...listsBy(zones, ({ name }) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
-}
 
 const CONCURRENCY = 8;
 

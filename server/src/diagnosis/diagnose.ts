@@ -24,8 +24,8 @@ import { isAggravating } from './traits.ts';
 
 const RANKS: Readonly<Record<Certainty, number>> = { proven: 0, likely: 1, possible: 2 };
 
-const rank = ({ isSymptom, certainty }: Finding | SessionFinding): number =>
-  isSymptom ? 3 : RANKS[certainty];
+const rank = ({ isSymptom, isMechanism, certainty }: Finding | SessionFinding): number =>
+  isSymptom ? 3 : Math.max(RANKS[certainty], isMechanism ? 1.5 : 0);
 
 /**
  * Runs every rule, and returns the findings best first. Causes come before symptoms, then certainty decides,

@@ -1,7 +1,8 @@
 import { t } from '@vscode/l10n';
 import { afterNewStart } from '../advice/repaired.ts';
+import { formatAnswerTime } from '../facts/clocks/answerZone.ts';
 import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
-import { formatServerTime, serverName } from '../facts/names.ts';
+import { serverName } from '../facts/names.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { gotFurther, hasLongLastRun, pendingStart } from '../facts/outages/runs.ts';
@@ -30,14 +31,14 @@ export function withRepair(
   // Joining proves nothing about a fault that is only a guess, unless that made a start fail.
   if (finding.guess && failedStarts(outage).length === 0) return finding;
   const repair = outage.isOpen
-    ? repairBeforeLastRun(finding, run, outage)
+    ? repairBeforeLastRun(finding, run, outage, cluster)
     : repairByJoining(finding, outage, cluster);
   const start = run.isEarlierRun && pendingStart(outage);
   if (!repair)
     return start
       ? {
           ...finding,
-          fix: afterNewStart(outage.server, formatServerTime(outage.server, start.from), finding.fix),
+          fix: afterNewStart(outage.server, formatAnswerTime(start.from, cluster), finding.fix),
         }
       : finding;
   // The collected zoo.cfg is already corrected, so its lines are no evidence of the fault.
@@ -71,14 +72,12 @@ function repairByJoining(
     (wasRestarted && !dependsOnLeader && peers.every(isBack)) ||
     (leader !== undefined && peers.every(({ node }) => node === leader.node));
   if (!isProven) return undefined;
-  return {
-    at: to,
-    text: t(
-      'The fault was fixed, and {0} was available from {1}.',
-      serverName(server),
-      formatServerTime(server, to),
-    ),
-  };
+  const [name, time] = [serverName(server), formatAnswerTime(to, cluster)];
+  // Without a restart, nothing shows that anyone repaired it.
+  const text = wasRestarted
+    ? t('The fault was fixed, and {0} was available from {1}.', name, time)
+    : t('The fault ended, and {0} was available from {1}.', name, time);
+  return { at: to, text };
 }
 
 /** Returns the leader that a server first could not join, and then did. */
@@ -99,6 +98,7 @@ function repairBeforeLastRun(
   finding: Diagnosed<Finding>,
   run: ServerOutage,
   outage: ServerOutage,
+  cluster: Cluster,
 ): Repair | undefined {
   const { server } = outage;
   const next = nextPeriod(server, 'starting', run.to);
@@ -110,7 +110,7 @@ function repairBeforeLastRun(
     text: t(
       'The log of {0} has not shown this fault since its restart at {1}.',
       serverName(server),
-      formatServerTime(server, next.from),
+      formatAnswerTime(next.from, cluster),
     ),
   };
 }

@@ -149,6 +149,8 @@ export interface Finding extends BaseFinding {
   readonly isEffect?: true;
   /** True if the finding only describes what happened. Any finding of a real cause wins over it. */
   readonly isSymptom?: true;
+  /** True if it shows how the server failed, but not why. A likely cause wins over it, and a guess does not. */
+  readonly isMechanism?: true;
   /** True if the finding is worth knowing beside the cause, but is no fault itself. */
   readonly isRemark?: true;
   /** The pause or freeze that is the cause. */

@@ -8,6 +8,7 @@ import { startFailed } from './rules/ended/startFailed.ts';
 import { stopped } from './rules/ended/stopped.ts';
 import { rules } from './rules/index.ts';
 import { followingError } from './rules/internal/following.ts';
+import { networkDelay } from './rules/network/delay.ts';
 import { idleElectionLink } from './rules/network/idleElectionLink.ts';
 import { proxy } from './rules/network/proxy.ts';
 import { connectionReset } from './rules/network/reset.ts';
@@ -110,7 +111,7 @@ export const mayBeNetworkFault = ({ kind }: Cause): boolean => kind === 'network
 /** Whether a link that loses packets at random can leave the lines of this cause. */
 export const mayBePacketLoss = (cause: Cause): boolean =>
   categoryOf(cause) === 'network'
-    ? ![idleElectionLink, proxy, connectionReset].some(({ id }) => id === cause.id)
+    ? ![idleElectionLink, proxy, connectionReset, networkDelay].some(({ id }) => id === cause.id)
     : hasNoCause(cause);
 
 /** Whether the fault itself is unknown. A short timeout only turns it into an outage. */

@@ -30,6 +30,19 @@ export interface SocketSample {
   readonly values: ConnectionValues;
 }
 
+/** The fields on one line about a socket, an interface or a host, by their names in the log. */
+export interface FieldSample {
+  readonly stamp: Stamp;
+  /** The 0-based line in the text that was read. */
+  readonly line: number;
+  readonly host: string;
+  /** The local address of a socket, or the name of an interface. Empty for the host. */
+  readonly subject: string;
+  /** Set for a socket. */
+  readonly peer: string | undefined;
+  readonly values: readonly { readonly name: string; readonly value: string }[];
+}
+
 /** One TCP segment in a capture. */
 export interface TcpSegment {
   /** The sender and the receiver, as printed on the line. */
@@ -52,6 +65,12 @@ export interface ConnectionReader {
    * completes one. The first line passed must name a socket. Absent if the log has no socket measurements.
    */
   readonly reader?: () => (line: string) => SocketSample | undefined;
+  /** Creates a parser of whole blocks, for some fields of the sockets with a port, and of their host. */
+  readonly fields?: (
+    port: RegExp,
+    socketFields: readonly string[],
+    hostFields: readonly string[],
+  ) => (text: string) => FieldSample[];
   /** Parses the segment on a line. Absent if the log has no packets. */
   readonly segment?: (line: string) => TcpSegment | undefined;
   /** A sentence that explains why an existing connection may be missing from the log. */

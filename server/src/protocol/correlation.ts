@@ -219,6 +219,8 @@ export interface CorrelationWindow {
   notes?: string[];
   /** Present while it is unknown how far to look back. The same request will soon return a wider window. */
   provisional?: true;
+  /** The note on when TCP trouble began. It is in `notes`, unless measured traffic replaces it. */
+  tcpNote?: string;
 }
 
 /** The record or time that a correlation starts from. */

@@ -6,6 +6,7 @@ import { isSameLine } from './lineLocation.ts';
 import type { LogWriter } from './member.ts';
 import { isError, rankLogs } from './rankLogs.ts';
 import { groupByServer, type ServerLogs, writerNames } from './serverLogs.ts';
+import { trafficRows } from './traffic.ts';
 import { DAY_MS } from './units.ts';
 import { neededLabelOf, type UnusualRow } from './unusual.ts';
 
@@ -88,7 +89,7 @@ export function layOutCorrelation(
     .filter(({ name, main }) => (main ? !isLeftOut(main) : name !== ''))
     .slice(0, MAX_SERVERS)
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const taken = except.map(({ uri, line }) => lineKey(uri, line));
+  const taken = [...except, ...trafficRows(answer.incident)].map(({ uri, line }) => lineKey(uri, line));
   const known = new Set(taken);
   /** Keeps the lines that are not the pivot's, and that no earlier call has kept. */
   const takeNew = (lines: readonly ListedLine[]): ListedLine[] => {

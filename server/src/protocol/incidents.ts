@@ -7,11 +7,13 @@ import type { KnownBug } from './knownBug.ts';
 import type { LineLocation } from './lineLocation.ts';
 import type { LogExtent, LogLineCount } from './logLines.ts';
 import type { Title } from './title.ts';
+import type { WithTraffic } from './traffic.ts';
 import type { UnreadFile } from './unread.ts';
 import type { UnusualRow } from './unusual.ts';
 
 export type * from './cause.ts';
 export type * from './findingVerdict.ts';
+export * from './traffic.ts';
 export type { Change, IncidentLine, KnownBug, LineLocation, Verdict };
 
 /** Asks for the incidents of the cluster, optionally between two instants. */
@@ -147,7 +149,7 @@ export interface CommonTrait {
 }
 
 /** A period in which servers of the cluster were unavailable, or many sessions were lost. */
-export interface Incident extends Title, WithVerdict {
+export interface Incident extends WithTraffic, Title, WithVerdict {
   from: number;
   to: number;
   /** Present if it is still ongoing when the logs end. */

@@ -2,6 +2,8 @@ import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import { instant, shift } from '../../log/instant.ts';
 import type { PacketLine, PacketVerdict } from '../../protocol/correlation.ts';
+import type { Incident } from '../../protocol/incidents.ts';
+import type { Traffic } from '../../protocol/traffic.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
 import type { ServerOutage } from '../outages/outages.ts';
@@ -91,7 +93,29 @@ export const withServerNames = (
   }, original);
 
 /** Finds the server that a socket address belongs to. */
-export function serverAtSocket(address: string, cluster: Cluster): Server | undefined {
+function serverAtSocket(address: string, cluster: Cluster): Server | undefined {
   const owner = cluster.ensemble.addresses.serverAt(address);
   return owner && cluster.members.find(({ myid }) => myid === owner.myid);
+}
+
+/** Returns what an incident measured between the servers of a silence. */
+export function trafficAt(
+  { silent, other }: PacketVerdict,
+  incident: Incident | undefined,
+  cluster: Cluster,
+): Traffic[] {
+  const nodes = new Set([silent, other].map((socket) => serverAtSocket(socket, cluster)?.node));
+  return incident?.traffic?.filter(({ from, to }) => nodes.has(from.node) && nodes.has(to.node)) ?? [];
+}
+
+/** Whether the traffic disproves what a silence suggests. */
+export function isDisproved(
+  verdict: PacketVerdict,
+  incident: Incident | undefined,
+  cluster: Cluster,
+): boolean {
+  const outcomes = new Set(trafficAt(verdict, incident, cluster).map(({ outcome }) => outcome));
+  if (!outcomes.has('lost'))
+    return outcomes.has('late') || (verdict.kind !== 'process-stopped' && outcomes.has('unread'));
+  return verdict.kind === 'process-stopped' || (verdict.kind !== 'packet-loss' && outcomes.has('delivered'));
 }

@@ -1,14 +1,11 @@
-import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, shift } from '../../log/instant.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
-import { nameOf } from '../../workspace/rotation/rotation.ts';
 import { type Cluster, type Server, troublesBetween, timeoutAt } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { NEAR_MS, troublesAtStart } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
 import type { Dropout } from './dropouts.ts';
-import { type TroubleRange, troubleBefore } from './earlierTrouble.ts';
 import type { LinkLine } from './linkLines.ts';
 
 /** The lines about the connection between a server and its leader at the start of an outage. */
@@ -108,32 +105,6 @@ export function silentSince(outage: ServerOutage, cluster: Cluster): Instant | u
     // A silence that began before it joined belongs to an earlier connection, or the actual timeout differed.
   ].filter((start) => start >= servedFrom - server.pingMs);
   return starts.length === 0 ? undefined : instant(Math.max(Math.min(...starts), servedFrom));
-}
-
-/**
- * Finds the first and the last TCP retransmission before a server lost its leader, in tcpmon data and
- * captures. Records an omission for each log that could not be searched.
- */
-export async function retransmissionsBefore(
-  { at, uri }: TroubleMessage,
-  { timeoutMs }: Server,
-  { logs, ensemble, omissions }: Cluster,
-): Promise<TroubleRange> {
-  const timeout = { kind: 'quorum', silent: 'leader' } as const;
-  const range = await troubleBefore(at - timeoutMs, { instant: at, uri, timeout }, logs, ensemble);
-  for (const { log, node, problem = t('too many records per second') } of range.unsearched)
-    omissions.add(
-      t(
-        '{0} was not fully searched for TCP retransmissions ({1}).',
-        [node, nameOf(log)].filter(Boolean).join(' '),
-        problem,
-      ),
-      {
-        from: at - timeoutMs,
-        to: at,
-      },
-    );
-  return range;
 }
 
 /** How much later than its followers a leader may log its new role, in ms. */

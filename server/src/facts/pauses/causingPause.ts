@@ -3,6 +3,7 @@ import { shift } from '../../log/instant.ts';
 import { type Cluster, type ServerPause } from '../cluster.ts';
 import { processEndOf } from '../ends/processEnd.ts';
 import { capturedFreeze, capturedSilences } from '../links/capturedSilence.ts';
+import { trafficOf } from '../links/traffic/traffic.ts';
 import { NEAR_MS } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
 import { findCausingSlowFsync } from '../storage/slowFsync.ts';
@@ -26,6 +27,10 @@ export const findCausingPause = cached(
         : await pauseUntil(outage.from, outage.server, cluster);
     if (loggedPause?.location) return withMonitorCause(loggedPause);
     if (end || findCausingSlowFsync(outage, cluster)) return loggedPause;
+    // A server to which nothing gets through in time has nothing to reply to.
+    const [way, back] = (await trafficOf(outage, cluster))?.directions ?? [];
+    if ((way?.outcome === 'lost' || way?.outcome === 'late') && back?.outcome === 'delivered')
+      return undefined;
     // Packets prove what the silence of a log only suggests.
     const capturedPause = (await capturedSilences(outage, cluster))
       .map((silence) => capturedFreeze(silence, cluster))

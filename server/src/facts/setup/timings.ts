@@ -104,8 +104,9 @@ export function phaseOf(
   if (!learner?.periods.some(({ role, servingFrom }) => LEARNER_ROLES.has(role) && servingFrom !== undefined))
     return undefined;
   const slack = isOwn ? 0 : CLOCK_TOLERANCE_MS;
+  // A connection that began at about the time of the leader's timeout is already the next one.
   const period = learner.periods.findLast(
-    ({ role, from }) => !ROLES_AFTER_LOSS.has(role) && from < at + slack,
+    ({ role, from }) => !ROLES_AFTER_LOSS.has(role) && from < at - slack / 2,
   );
   return period && LEARNER_ROLES.has(period.role) ? phaseIn(period, at + slack) : undefined;
 }

@@ -21,6 +21,7 @@ import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { maskerOf } from '../text/masker.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
 import { formatLocation, type ToolContext, unreadNote } from './toolContext.ts';
+import { trafficFigureRows } from './trafficText.ts';
 import { warningKindsAround } from './warningKinds.ts';
 
 /** With the question before it and a note after it, the text stays within 12,000 characters. */
@@ -50,13 +51,16 @@ export async function correlationText(
   const finish = (text: string): string => mask(markLogText(text));
   const rowText = (row: readonly Cell[]): string =>
     finish(toAssistantRows([{ columns: [], rows: [row], isDense: true }]).join('\n'));
-  const main = answerText(context, answer, reader, finish);
+  const main = [
+    answerText(context, answer, reader, finish),
+    ...trafficFigureRows(answer.incident, style).map(finish),
+  ].join('\n');
   const changeRows = changes ? hostChangeRows(changes, at, style).map(rowText) : [];
   const fittingChanges = firstThatFit(
     (changes?.rows ?? [])
       .map((row, index) => ({ at: row.instant, rank: row.rank ?? 0, text: changeRows[index] ?? '' }))
       .sort((a, b) => a.rank - b.rank),
-    MAX_CHANGES_LENGTH,
+    MAX_CHANGES_LENGTH - Math.max(0, main.length - MAX_ANSWER_LENGTH),
   );
   const changeLines = changes
     ? [

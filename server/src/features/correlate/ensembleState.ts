@@ -4,12 +4,14 @@ import { votersAt } from '../../facts/history/clusterTimeline.ts';
 import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
 import { witnessesAt } from '../../facts/sessions/witnesses.ts';
+import { majorityWriteIn } from '../../facts/storage/majorityWrite.ts';
 import { witnessSentences } from '../../incidents/witnessTexts.ts';
-import type { Span } from '../../log/instant.ts';
+import { instant, type Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import type { FileLocation } from '../../log/server.ts';
 import type { Correlation, EnsembleState } from '../../protocol/correlation.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import { MINUTE_MS } from '../../protocol/units.ts';
 
 /** An application may take this long to complain about an outage. */
 const LOOK_BACK_MS = 30_000;
@@ -36,6 +38,8 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   }
   if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
   if (isServingThroughout(atMoment, moment)) return servingState(atMoment, false, answer, history);
+  const written = answer.writers && (await stateByWrites(moment, history));
+  if (written) return written;
   const witnesses = await witnessesAt(moment, history.cluster);
   const [title = t("ZooKeeper's state is unknown."), ...details] = [
     ...(atMoment.some(({ writes }) => writes === 'yes')
@@ -55,6 +59,25 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
     ...state,
     clients: { lost: lost.map(({ client }) => client.name), others: others.map(({ name }) => name) },
   };
+}
+
+/** A write this close to a moment, on either side, shows the state at it. */
+const WRITE_REACH_MS = 2_000;
+
+/** Quiet server logs show nothing, but a transaction that a majority logged shows a quorum. */
+async function stateByWrites({ from, to }: Span, { cluster }: History): Promise<EnsembleState | undefined> {
+  if (cluster.voters < 2 || to - from > MINUTE_MS) return undefined;
+  let at: Pick<FileLocation, 'uri' | 'line'> | undefined;
+  for (let start = from - WRITE_REACH_MS; start < to; start += WRITE_REACH_MS) {
+    at = await majorityWriteIn({ from: instant(start), to: instant(start + WRITE_REACH_MS) }, cluster);
+    if (!at) return undefined;
+  }
+  return stateOf(
+    'yes',
+    t('ZooKeeper had a quorum at this time.'),
+    [t('A majority of the servers logged its transactions.')],
+    at,
+  );
 }
 
 /** Whether the only server is presumed down just because it logged nothing more before its next start. */

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { hitOf } from '../../correlation/logAnswer.ts';
 import type { ServerPause, Cluster } from '../../facts/cluster.ts';
-import { namedLines, withServerNames } from '../../facts/links/capturedSilence.ts';
+import { namedLines, trafficAt, withServerNames } from '../../facts/links/capturedSilence.ts';
 import { serverName } from '../../facts/names.ts';
 import { isHeavyWriter, writerHighlight } from '../../facts/storage/writes.ts';
 import { fileOf } from '../../files/partAt.ts';
@@ -173,23 +173,28 @@ function longPauseCandidates({ gc = [] }: Correlation, context: KeyLineContext):
 
 /**
  * Chooses one packet for each verdict from a packet capture. It is the first retransmission on a link that
- * lost packets, or else the last data before the silence.
+ * lost packets, or else the last data before the silence. A connection with measured traffic has its own rows.
  */
-function packetCandidates({ packets = [] }: Correlation, context: KeyLineContext): KeyLineCandidate[] {
+function packetCandidates(
+  { packets = [], incident }: Correlation,
+  context: KeyLineContext,
+): KeyLineCandidate[] {
   const { cluster } = context;
-  return packets.flatMap((verdict) => {
-    const lines = namedLines(verdict, cluster);
-    const packet = (verdict.kind === 'process-stopped' ? undefined : lines[1]) ?? lines[0];
-    if (!packet) return [];
-    const highlight = {
-      ...(verdict.node === undefined ? {} : { node: verdict.node }),
-      ...keyLineFields(packet, packet.instant, context),
-      title: withServerNames(verdict.words, verdict, cluster),
-      brief: withServerNames(verdict.brief, verdict, cluster),
-      text: packet.text,
-    };
-    return [{ weight: WEIGHTS.packets, highlight }];
-  });
+  return packets
+    .filter((verdict) => trafficAt(verdict, incident, cluster).length === 0)
+    .flatMap((verdict) => {
+      const lines = namedLines(verdict, cluster);
+      const packet = (verdict.kind === 'process-stopped' ? undefined : lines[1]) ?? lines[0];
+      if (!packet) return [];
+      const highlight = {
+        ...(verdict.node === undefined ? {} : { node: verdict.node }),
+        ...keyLineFields(packet, packet.instant, context),
+        title: withServerNames(verdict.words, verdict, cluster),
+        brief: withServerNames(verdict.brief, verdict, cluster),
+        text: packet.text,
+      };
+      return [{ weight: WEIGHTS.packets, highlight }];
+    });
 }
 
 function incidentCandidates(

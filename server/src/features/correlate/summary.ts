@@ -7,11 +7,13 @@ import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import { hostChangesText } from '../../protocol/hostChanges.ts';
 import type { PauseOrFreeze } from '../../protocol/incidents.ts';
 import { formatDelta } from '../../protocol/spans.ts';
+import { trafficRows } from '../../protocol/traffic.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { type OutputBlock, listSection } from '../render/blocks.ts';
 import {
   adviceFields,
   findingEntry,
+  locationText,
   type OutputStyle,
   recordingScriptBlocks,
 } from '../render/incidentBlocks.ts';
@@ -61,6 +63,12 @@ export function whatHappenedBlocks(answer: Correlation, style: OutputStyle): Out
     ...(pauses.length > 0 ? [{ list: pauses }] : []),
     ...(incident ? [{ entry: findingEntry({ ...incident, lines: [] }, style, '', false) }] : []),
     ...(state.length > 0 ? [{ list: state }] : []),
+    ...listSection(
+      t('Traffic'),
+      incident?.trafficGap
+        ? []
+        : trafficRows(incident).map((row) => `${row.words}  (${locationText(row, style)})`),
+    ),
   ];
 }
 

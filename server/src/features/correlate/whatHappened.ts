@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { withRolesFrom } from '../../correlation/members.ts';
 import type { ServerPause, Cluster } from '../../facts/cluster.ts';
-import { withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
+import { isDisproved, withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
@@ -61,7 +61,8 @@ export async function withWhatHappened(
     to: instant(Math.max(window.to, Math.min(extent?.to ?? -Infinity, at + INCIDENT_EFFECTS_MS))),
   };
   const loggedPauses = await serverPausesIn(cluster, span, control);
-  const pauses = withCapturedFreezes(loggedPauses, answer.packets ?? [], cluster);
+  const packets = answer.packets?.filter((verdict) => !isDisproved(verdict, incident, cluster));
+  const pauses = withCapturedFreezes(loggedPauses, packets ?? [], cluster);
   const still = await mapConcurrently(pauses, 1, toProtocolPause);
   const yielder = new Yielder(control);
   const windowSpan = { from: instant(window.from), to: instant(window.to) };
@@ -71,12 +72,15 @@ export async function withWhatHappened(
   const extended: Correlation = {
     ...(await withRolesFrom(nearbyIncidents.history, answer)),
     ...(incident ? { incident } : {}),
+    ...(packets && { packets }),
     still,
     ...(writers.length > 0 && { writers: [...writers] }),
     ...(answer.gc
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
+  if (incident?.traffic && window.notes)
+    extended.window = { ...window, notes: window.notes.filter((note) => note !== window.tcpNote) };
   if (pivot.uri !== undefined) extended.pivot = { ...extended.pivot, brief: shortMessage(pivot.text) };
   const state = await ensembleStateAt(extended, nearbyIncidents.history);
   const nearest = incident ? undefined : await nearestFinding(pivot, [snapshot], control);

@@ -68,7 +68,18 @@ export function suspectsOf(incident: Incident): ServerName[] {
 /** A host accounts for some failures if it is involved in more than this share. */
 const MOST = 0.75;
 
-/** Every link ends at the leader, so the leader is suspected only if no follower accounts for the failures. */
+/**
+ * Every link ends at the leader, so sharing them does not make it a suspect. Its links must have failed together,
+ * or it must have had the trouble as a follower too.
+ */
+const isSuspect = (host: ServerName, incidents: readonly Incident[]): boolean =>
+  incidents.some(
+    (incident) =>
+      hasServer(failedServersOf(incident), host) ||
+      distinctServers(incident.outages.filter(({ leader }) => leader?.node === host.node)).length > 1,
+  );
+
+/** Finds the host that accounts for most failures, and for more than any other. */
 function seriesOfSharedHost(failures: readonly Incident[]): LinkSeries | undefined {
   const bySuspect = (incidents: readonly Incident[]): ServerName[][] =>
     [...listsBy(incidents.flatMap(suspectsOf), ({ node }) => node).values()].sort(
@@ -81,6 +92,7 @@ function seriesOfSharedHost(failures: readonly Incident[]): LinkSeries | undefin
   const rivalCount = bySuspect(incidents)[1]?.length ?? 0;
   const isShared =
     length >= MIN_OCCURRENCES &&
+    isSuspect(host, incidents) &&
     length >
       MOST * failures.filter((incident) => incident.firstWasLeader ?? incident.outages[0]?.leader).length &&
     rivalCount <= Math.min(MOST * length, length - 2) &&
@@ -113,7 +125,10 @@ export async function linkSeriesSteps({ incidents, host }: LinkSeries, cluster: 
       peer &&
         pointsToNetwork(incidents) && [
           pingLargePackets(peer, server, cluster),
-          capturePackets(deployment, [server, peer]),
+          capturePackets(
+            { ...deployment, capturedOn: incidents.flatMap(({ capturedOn = [] }) => capturedOn) },
+            [server, peer],
+          ),
         ],
     ],
     [server],

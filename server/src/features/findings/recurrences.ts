@@ -196,9 +196,9 @@ export async function withComparisons(
   control: TaskControl,
 ): Promise<{ recurrences: Recurrence[]; notes: string[] }> {
   const enriched = await mapConcurrently([...recurrences.entries()], 1, async ([rank, recurrence]) => {
-    if (rank >= MAX_COMPARED || mayBePlanned(recurrence.cause))
-      return { ...recurrence, cause: await withRecordingStep(recurrence.cause, cluster) };
     const occurrences = recurrence.incidents.map((index) => all[index] as Incident);
+    if (rank >= MAX_COMPARED || mayBePlanned(recurrence.cause))
+      return { ...recurrence, cause: await withRecordingStep(recurrence.cause, occurrences, cluster) };
     const { omitted, ...findings } = await compareOccurrences(
       occurrences,
       recurrence.host,
@@ -212,6 +212,7 @@ export async function withComparisons(
         recurrence.cause,
         findings,
         problems.find((problem) => mayExplain(problem, occurrences)),
+        occurrences,
         cluster,
       ),
       inCommon: findings.inCommon,
@@ -234,6 +235,7 @@ async function followFindings(
   cause: IncidentCause,
   { inCommon, ruledOut }: Omit<ComparisonResult, 'omitted'>,
   condition: Problem | undefined,
+  occurrences: readonly Incident[],
   cluster: Cluster,
 ): Promise<IncidentCause> {
   if (!cause.steps || !lacksRootCause(cause)) return cause;
@@ -250,15 +252,19 @@ async function followFindings(
       };
   return start
     ? withSteps(cause, [start, ...remaining.filter(({ forNextTime }) => !forNextTime)])
-    : withRecordingStep(withSteps(cause, remaining), cluster);
+    : withRecordingStep(withSteps(cause, remaining), occurrences, cluster);
 }
 
 /**
  * Adds advice on capturing the next occurrence, if the cause is a freeze that the logs do not explain. The
  * rules for unknown causes already give this advice.
  */
-async function withRecordingStep(cause: IncidentCause, cluster: Cluster): Promise<IncidentCause> {
-  if (!isUnexplainedFreeze(cause)) return cause;
+async function withRecordingStep(
+  cause: IncidentCause,
+  occurrences: readonly Incident[],
+  cluster: Cluster,
+): Promise<IncidentCause> {
+  if (!isUnexplainedFreeze(cause) || occurrences.some(({ capturedOn }) => capturedOn)) return cause;
   const all = cluster.members;
   const { steps = [] } = await advise(
     (deployment, servers) => !isStandalone(deployment) && recordNextTime(deployment, servers),

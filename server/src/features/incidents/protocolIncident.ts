@@ -21,6 +21,7 @@ import type { FindingVerdict, Incident, IncidentCause, Outage } from '../../prot
 import type { TaskControl } from '../../reading/yielder.ts';
 import { leaderBeyondFailedLink } from '../findings/failedLinks.ts';
 import { decidingLine, toProtocolCause, toProtocolName } from './protocolCause.ts';
+import { incidentTraffic } from './protocolTraffic.ts';
 
 const incidentCache = new WeakMap<DiagnosedIncident, Incident>();
 
@@ -49,9 +50,15 @@ async function describeIncident(
   // The last record of a process may itself be an expiry.
   const afterLastRecord = primary.nextRole.startsAtLastRecord ? instant(from + 1) : from;
   const texts = incidentTexts(found, cluster);
+  const measured = await incidentTraffic(found, cluster, control);
+  const { capturedOn } = measured;
   const convertCause = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
     toProtocolCause(
-      { ...finding, repair: repairOf(finding, found) },
+      {
+        ...finding,
+        repair: repairOf(finding, found),
+        fix: (deployment, servers) => finding.fix({ ...deployment, capturedOn }, servers),
+      },
       cluster,
       serversWithCause(finding, found),
       stillOut,
@@ -86,6 +93,7 @@ async function describeIncident(
     verdict: verdictOf(found, texts, cluster),
     words: sentences(texts.words, await unassignedLogsText(found, cluster)),
     lines: await incidentEvidence(found, cluster, control),
+    ...measured,
   };
 }
 

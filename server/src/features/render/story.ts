@@ -29,6 +29,8 @@ export function storyOf(finding: StorySubject): StoryRow[] {
   if (lines.length === 0) return [];
   const unusualRows = ('unusual' in finding && finding.unusual) || [];
   const actions = ('precededBy' in finding && finding.precededBy) || [];
+  const traffic = ('traffic' in finding && !finding.trafficGap && finding.traffic) || [];
+  const directions = traffic.slice(0, 2).flatMap((direction) => direction.lines);
   const timeOf = ({ at }: StoryRow): number => at ?? Number.MAX_VALUE;
   const rows: StoryRow[] = [
     ...actions.flatMap(({ hosts, lines: [line] }) =>
@@ -38,7 +40,7 @@ export function storyOf(finding: StorySubject): StoryRow[] {
       const source = [row.source, t('unusual'), neededLabelOf(row)].filter(Boolean).join(' · ');
       return row.lines.slice(0, 1).map((line): StoryRow => ({ ...rowOf(line, finding), source }));
     }),
-    ...lines
+    ...[...lines, ...directions.filter((line) => !lines.some((other) => isSameLine(line, other)))]
       .filter((line) => !actions.some((action) => isSameLine(line, action.lines[0])))
       .map((line) => rowOf(line, finding)),
   ].sort((a, b) => timeOf(a) - timeOf(b));

@@ -234,7 +234,7 @@ async function ensembleReport(
     pauses: verdicts.map((verdict) =>
       toReportedPauses(decidePause(verdict, { ensemblePauses: serverPauses }), span),
     ),
-    connections: await lostConnections(cluster, span, control),
+    connections: lostConnections(incidents, cluster, span),
     clocks: cluster.logs.map(toReportedClock),
     ...withLaterOmissions(
       withLaterOmissions(all, cluster, span),

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { zoneOfAnswers } from '../../correlation/timeDefaults.ts';
+import { zoneOfAnswers } from '../../facts/clocks/answerZone.ts';
 import type { Server } from '../../facts/cluster.ts';
 import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../facts/history/clusterPeriod.ts';
 import { clusterTimeline, votersAt } from '../../facts/history/clusterTimeline.ts';

@@ -15,6 +15,7 @@ import { PacketPrinter } from '../../decoders/packets/packetPrinter.ts';
 import { type ProbedPart, probePackets } from '../../decoders/packets/packetProbe.ts';
 import { PacketText } from '../../decoders/packets/packetText.ts';
 import { type FirstSection, firstSection } from '../../decoders/packets/sections.ts';
+import { wirePackets } from '../../decoders/packets/wirePackets.ts';
 import { type WireSilence, wireSilences } from '../../decoders/packets/wireSilences.ts';
 import { subSource } from '../../reading/source/byteSource.ts';
 import type {
@@ -98,6 +99,10 @@ async function decodedFile(
         silences.get(ports.join()) ?? (await read((source) => wireSilences(source, index, ports, control)));
       silences.set(ports.join(), found);
       return found;
+    },
+    packets: async (query) => {
+      const { index } = await indexed();
+      return read((source) => wirePackets(source, index, query));
     },
     notes: async (control) => (await indexed(control)).index.notes,
   };

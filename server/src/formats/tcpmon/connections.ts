@@ -1,5 +1,5 @@
-import type { ConnectionReader, ConnectionValues, SocketSample } from '../../log/connection.ts';
-import { parseEndpoint } from '../../log/endpoint.ts';
+import type { ConnectionReader, ConnectionValues, FieldSample, SocketSample } from '../../log/connection.ts';
+import { formatEndpoint, parseEndpoint } from '../../log/endpoint.ts';
 import { lookUp } from '../lookUp.ts';
 import { stateName } from './currentNames.ts';
 import type { Parser } from './exportSyntax.ts';
@@ -20,9 +20,33 @@ export const connectionReader = (parser: () => Parser, isSelfContained: boolean)
       return sample?.measurement === 'tcp' && sample.tags.length > 0 ? socketOf(sample) : undefined;
     };
   },
+  fields: (port, socketFields, hostFields) => {
+    const parse = parser();
+    const [ofSocket, ofHost] = [anyWordOf(socketFields), anyWordOf(hostFields)];
+    const isWanted = (text: string): boolean =>
+      !isSelfContained || (port.test(text) && ofSocket.test(text)) || ofHost.test(text);
+    return (text) =>
+      (isWanted(text) ? text.split('\n') : []).flatMap((line, index) => {
+        const sample = isWanted(line) ? parse(line.trimEnd()) : undefined;
+        return sample ? fieldsOf(sample, index) : [];
+      });
+  },
   whyMissing:
     'Before 2023-10-19, tcpmon ran ss -4, which omits Java’s dual-stack sockets, including ZooKeeper’s.',
 });
+
+const anyWordOf = (words: readonly string[]): RegExp => new RegExp(`(?:${words.join('|')})\\b`);
+
+function fieldsOf(sample: Sample, line: number): FieldSample {
+  const { stamp, measurement, values } = sample;
+  const address = (tag: string): string => {
+    const endpoint = parseEndpoint(tagValue(sample, tag) ?? '');
+    return endpoint ? formatEndpoint(endpoint) : '';
+  };
+  const [subject = '', peer] =
+    measurement === 'tcp' ? [address('LocalAddr'), address('PeerAddr')] : [tagValue(sample, 'Name')];
+  return { stamp, line, host: tagValue(sample, 'Hostname') ?? '', subject, peer, values };
+}
 
 function socketOf(sample: Sample): SocketSample {
   const values: { -readonly [Key in keyof ConnectionValues]: ConnectionValues[Key] } = {};

@@ -1,13 +1,19 @@
 import { t } from '@vscode/l10n';
-import type { Cluster, Server } from '../../../facts/cluster.ts';
+import { type Cluster, periodAt, type Server } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
-import { capturedSilences, namedLines, serverAtSocket } from '../../../facts/links/capturedSilence.ts';
 import { type LeaderLink, leaderLinkOf } from '../../../facts/links/leaderLink.ts';
+import {
+  clearsNetwork,
+  type Direction,
+  directionEvidence,
+  trafficOf,
+} from '../../../facts/links/traffic/traffic.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
-import { isInOwnLog, peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
+import { isInOwnLog, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
+import { shift } from '../../../log/instant.ts';
 import type { Finding } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
@@ -17,9 +23,17 @@ export const keptRunning = async (outage: ServerOutage, cluster: Cluster): Promi
   !(await findCausingPause(outage, cluster)) &&
   !findCausingSlowFsync(outage, cluster);
 
+/** Whether the server kept running, and no measurement speaks against a fault of the network. */
+export async function mayBeNetwork(outage: ServerOutage, cluster: Cluster): Promise<boolean> {
+  if (!(await keptRunning(outage, cluster))) return false;
+  const { directions = [] } = (await trafficOf(outage, cluster)) ?? {};
+  return !clearsNetwork(directions) && directions[0]?.outcome !== 'unread';
+}
+
 /**
  * Finds the leader that timed out waiting for a running server, and the line on which that server lost it.
- * Undefined if the server noticed the disconnect at once, since packets then got through.
+ * Undefined if the server noticed the disconnect at once, since packets then got through, or if
+ * the traffic shows that they did.
  */
 export async function findTimedOutLink(
   outage: ServerOutage,
@@ -29,49 +43,47 @@ export async function findTimedOutLink(
   if (!leader || !lost || !leaderTimeout || noticedAtOnce(outage.server, leaderTimeout)) return undefined;
   // Warnings alone do not show that the server ran, unless it timed out too.
   if (!isInOwnLog(outage) && !(await timedOutAtBothEnds(outage, cluster))) return undefined;
-  return (await keptRunning(outage, cluster)) ? { leader, lost } : undefined;
+  return (await mayBeNetwork(outage, cluster)) ? { leader, lost } : undefined;
 }
 
-/** What a packet capture shows of a link that failed. */
-export interface CapturedFailure extends Pick<Finding, 'evidence'> {
+/** The measured traffic between a server and the peer that it lost. */
+export interface MeasuredLink extends Pick<Finding, 'evidence'> {
   readonly peer: Server;
-  /** False if the server's host may have been down instead. */
-  readonly isLinkCut: boolean;
-  readonly text: string;
+  /** The more telling direction, and the other one. */
+  readonly way: Direction;
+  readonly back: Direction;
+  /** False if either host may have been down instead. */
+  readonly bothRan: boolean;
 }
 
-/** The maximum number of packets that are quoted as evidence. */
-const MAX_PACKETS = 2;
-
-/** Finds a packet capture that shows the server and a peer losing contact during an outage. */
-export async function findCapturedFailure(
+/** Finds the traffic of a lost connection, unless the server ended, paused or waited for its disk. */
+export async function findMeasuredLink(
   outage: ServerOutage,
   cluster: Cluster,
-): Promise<CapturedFailure | undefined> {
-  if (!(await keptRunning(outage, cluster))) return undefined;
-  const { lost, leaderKeptLeading } = leaderLinkOf(outage, cluster);
-  const wasRunning = leaderKeptLeading === true || (await findTimedOutLink(outage, cluster)) !== undefined;
-  for (const silence of await capturedSilences(outage, cluster)) {
-    if (silence.kind === 'process-stopped') continue;
-    const [silent, other] = [serverAtSocket(silence.silent, cluster), serverAtSocket(silence.other, cluster)];
-    const isLinkCut = silence.kind !== 'link-cut-or-host-gone' || wasRunning;
-    const peer = silent === outage.server ? other : isLinkCut && other === outage.server ? silent : undefined;
-    if (!peer) continue;
-    const peerReport = peerReportOf(outage);
-    const timeout =
-      lost ??
-      peerReport?.reporter.troubles.find(
-        ({ uri, line }) => uri === peerReport.location.uri && line === peerReport.location.line,
-      );
-    return {
-      peer,
-      isLinkCut,
-      text: cluster.ensemble.addresses.named(silence.words),
-      evidence: [troubleEvidence(timeout, cluster), ...namedLines(silence, cluster).slice(0, MAX_PACKETS)],
-    };
-  }
-  return undefined;
+): Promise<MeasuredLink | undefined> {
+  const traffic = (await keptRunning(outage, cluster)) ? await trafficOf(outage, cluster) : undefined;
+  const [way, back] = traffic?.directions ?? [];
+  if (!traffic || !way || !back) return undefined;
+  const { leader, lost, leaderTimeout, leaderError, leaderKeptLeading } = leaderLinkOf(outage, cluster);
+  const role = leader && periodAt(leader, shift(outage.from, leader.timeoutMs));
+  const leaderRan =
+    (leaderTimeout ?? leaderError) !== undefined || (role?.role === 'leading' && role.from < outage.from);
+  const bothSent =
+    way.outcome !== 'reset' &&
+    (way.sign === 'dropped-by-host' ||
+      ((showsLoss(way) || way.outcome === 'late') && back.outcome !== 'unknown'));
+  return {
+    peer: way.from === outage.server ? way.to : way.from,
+    way,
+    back,
+    bothRan: leaderKeptLeading === true || (lost !== undefined && leaderRan) || bothSent,
+    evidence: [directionEvidence(way), troubleEvidence(lost ?? traffic.link.trouble, cluster)],
+  };
 }
+
+/** Whether packets were lost, even if their direction is unknown. */
+export const showsLoss = ({ outcome, sign }: Direction): boolean =>
+  outcome === 'lost' || sign === 'unanswered' || sign === 'dropped-by-host';
 
 /** The `verbPhraseForAll` that network rules share, so that their servers are named in one sentence. */
 export const cutOffFromLeader = (): string => t('were cut off from the leader');

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
-import { findCapturedFailure, cutOffFromLeader } from './brokenLink.ts';
+import { cutOffFromLeader, findMeasuredLink, showsLoss } from './brokenLink.ts';
 
 export const hostUnreachable: Rule = {
   id: 'network/host-unreachable',
@@ -11,12 +11,13 @@ export const hostUnreachable: Rule = {
   doc: {
     title: 'A host became unreachable',
     evidence:
-      "A peer's capture shows that the host stopped acknowledging packets, and nothing shows whether it kept running.",
+      'The [traffic](traffic.md) shows that the host stopped acknowledging packets, and nothing shows whether it kept running.',
     fix: 'Check the uptime of the host, and the state of its network link.',
   },
   async whyDown(outage, cluster) {
-    const failure = await findCapturedFailure(outage, cluster);
-    if (!failure || failure.isLinkCut) return undefined;
+    const failure = await findMeasuredLink(outage, cluster);
+    if (!failure || failure.bothRan || !showsLoss(failure.way) || failure.way.to !== outage.server)
+      return undefined;
     return {
       certainty: 'proven',
       servers: [outage.server],
@@ -26,7 +27,6 @@ export const hostUnreachable: Rule = {
         serverName(failure.peer),
       ),
       verbPhraseForAll: cutOffFromLeader,
-      text: failure.text,
       fix: () =>
         checkKernelLog(
           t(

@@ -1,4 +1,5 @@
 import type { Rule } from '../../rule.ts';
+import { networkDelay } from './delay.ts';
 import { hostUnreachable } from './hostUnreachable.ts';
 import { idleElectionLink } from './idleElectionLink.ts';
 import { largePackets } from './largePackets.ts';
@@ -13,6 +14,7 @@ import { networkTimeout } from './timeout.ts';
 /** Rules for packets that are lost between running servers. */
 export const networkRules: readonly Rule[] = [
   packetLoss,
+  networkDelay,
   hostUnreachable,
   oneWay,
   stalledDirection,

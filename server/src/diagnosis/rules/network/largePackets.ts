@@ -5,6 +5,7 @@ import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { stalledSyncs } from '../../../facts/peers/stalledSyncs.ts';
 import type { Rule } from '../../rule.ts';
+import { findMeasuredLoss } from './measuredLoss.ts';
 
 export const largePackets: Rule = {
   id: 'network/large-packets',
@@ -13,11 +14,12 @@ export const largePackets: Rule = {
   doc: {
     title: 'Large packets are lost (MTU black hole)',
     evidence:
-      'A server finds its leader and completes the handshake. The leader sends a DIFF or snapshot, and the server times out waiting for it, again and again. In a sync that is only slow, data keeps arriving and only the leader times out.',
+      'A server finds its leader and completes the handshake. The leader sends a DIFF or snapshot, and the server times out waiting for it, again and again. In a sync that is only slow, data keeps arriving and only the leader times out. For a dropout, the [traffic](traffic.md) in two captures shows that only large packets were lost.',
     lookalike:
       'A sync that is [only slow](#sync-timeoutinit-limit). Data then keeps arriving, so the learner does not time out.',
     fix: 'Ping the server from the leader with large packets that must not be fragmented. Give both hosts and any tunnel between them an MTU that the path carries, and allow ICMP "fragmentation needed". Raising `initLimit` does not help.',
   },
+  whyDown: (outage, cluster) => findMeasuredLoss('large', outage, cluster),
   async whyNotJoined(outage, cluster) {
     const stalled = await stalledSyncs(outage, cluster);
     const last = stalled.at(-1);

@@ -95,9 +95,11 @@ export const leaderCutOff: Rule = {
       text: t('the leader and its followers timed out waiting for each other'),
       fix: (deployment) => [
         t('Check the network link and the firewall of the host of {0}.', serverName(leader.server)),
-        !provenCause && capturePackets(deployment, [leader.server]),
+        provenCause
+          ? provenCause.fix(deployment, provenCause.servers)
+          : capturePackets(deployment, [leader.server]),
       ],
-      evidence: [leader.cause.evidence[0], ...(provenCause?.evidence.slice(1) ?? [])],
+      evidence: [leader.cause.evidence[0], provenCause?.evidence[0]],
       since,
     };
   },

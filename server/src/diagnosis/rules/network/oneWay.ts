@@ -9,6 +9,7 @@ import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, findTimedOutLink } from './brokenLink.ts';
+import { findMeasuredLoss } from './measuredLoss.ts';
 
 export const oneWay: Rule = {
   id: 'network/one-way',
@@ -17,11 +18,13 @@ export const oneWay: Rule = {
   doc: {
     title: 'Packets were lost in one direction',
     evidence:
-      "A server and its leader timed out waiting for each other. The server's vote then reached the leader, but the leader's reply did not arrive.",
+      "A server and its leader timed out waiting for each other. The server's vote then reached the leader, but the leader's reply did not arrive. It is proven if the [traffic](traffic.md) is `lost` in one direction and `delivered` in the other.",
     lookalike: 'A cut in both directions, where the vote does not reach the leader either.',
     fix: "Check the inbound firewall rules of the server's host, the outbound rules of the leader's host, and the route from the leader.",
   },
   async whyDown(outage, cluster) {
+    const measured = await findMeasuredLoss('one-way', outage, cluster);
+    if (measured) return measured;
     const { server, to } = outage;
     const link = await findTimedOutLink(outage, cluster);
     if (!link) return undefined;

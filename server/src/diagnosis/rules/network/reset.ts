@@ -12,8 +12,8 @@ import { serverName } from '../../../facts/names.ts';
 import { filterByPattern } from '../../../facts/peers/joinLog.ts';
 import { shift } from '../../../log/instant.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
-import type { Rule } from '../../rule.ts';
-import { keptRunning } from './brokenLink.ts';
+import type { Finding, Rule } from '../../rule.ts';
+import { findMeasuredLink, keptRunning, lostContactWithLeader, type MeasuredLink } from './brokenLink.ts';
 
 /** Whether the host's own kernel closed the connection, as it does for `ss --kill` or a network agent. */
 const wasAborted = ({ text }: TroubleMessage): boolean =>
@@ -45,7 +45,7 @@ export const connectionReset: Rule = {
   doc: {
     title: 'Something between two servers resets their connection',
     evidence:
-      'A learner and its leader both keep running, and the first error of each is `Connection reset`, `Broken pipe` or `connection abort`. An end that closes the connection itself logs another reason.',
+      'A learner and its leader both keep running, and the first error of each is `Connection reset`, `Broken pipe` or `connection abort`. An end that closes the connection itself logs another reason. It is proven if the [traffic](traffic.md) has an RST that its sender did not send, or one whose sender went on waiting for data.',
     lookalike:
       'A server that ends, or closes the connection itself. Its log then has a new start or another error.',
     fix: 'Look for a firewall, NAT or proxy between the two hosts that changed or lost its state. In a [capture](#collect-evidence) on both, an RST that neither sent comes from it.',
@@ -53,6 +53,13 @@ export const connectionReset: Rule = {
   async whyDown(outage, cluster) {
     const { server } = outage;
     const { leader, lost, leaderError, leaderTimeout } = leaderLinkOf(outage, cluster);
+    const measured = await findMeasuredLink(outage, cluster);
+    if (measured?.way.outcome === 'reset' && measured.bothRan) {
+      // A process that closes its socket with unread data sends an RST too, and then logs neither of these.
+      const own = measured.way.from === server ? lost : (leaderTimeout ?? leaderError);
+      if (measured.way.sign === 'forged' || (own && (wasReset(own) || own.category.endsWith('-silence'))))
+        return describeReset(measured, server);
+    }
     if (!leader || !lost || !leaderError || leaderTimeout) return undefined;
     const reset = wasReset(leaderError) && (await findResetLine(lost, server));
     if (!reset || !(await keptRunning(outage, cluster))) return undefined;
@@ -90,3 +97,34 @@ export const connectionReset: Rule = {
     };
   },
 };
+
+function describeReset({ way, peer, evidence }: MeasuredLink, server: Server): Finding {
+  const [from, to] = [serverName(way.from), serverName(way.to)];
+  const lookBetween = t(
+    'Look for a firewall, NAT or proxy between {0} and {1} that was changed, restarted or failed over at that time.',
+    from,
+    to,
+  );
+  return {
+    certainty: 'proven',
+    servers: [server],
+    label: t('Connection reset'),
+    verbPhrase: t('lost its connection to {0} through a TCP reset', serverName(peer)),
+    verbPhraseForAll: lostContactWithLeader,
+    detail:
+      way.sign === 'forged'
+        ? t('The RST had the address of {0}, but is not in the capture of its host.', from)
+        : way.sign === 'sent-by-host'
+          ? t('The host of {0} sent the RST, while both servers kept running.', from)
+          : t('The RST had the address of {0}.', from),
+    fix: () => [
+      way.sign !== 'forged' &&
+        t(
+          'Look on the host of {0} for a firewall, network plugin or security agent that resets connections.',
+          from,
+        ),
+      way.sign !== 'sent-by-host' && lookBetween,
+    ],
+    evidence,
+  };
+}

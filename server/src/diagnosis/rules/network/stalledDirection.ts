@@ -10,7 +10,7 @@ import { atOnceMs } from '../../../facts/pauses/inferredFreezes.ts';
 import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-import { lostContactWithLeader, keptRunning } from './brokenLink.ts';
+import { lostContactWithLeader, mayBeNetwork } from './brokenLink.ts';
 
 /** A running server logs a closed connection within this time of the other end closing it, in ms. */
 const LOG_CLOSE_MS = 500;
@@ -27,7 +27,7 @@ export const stalledDirection: Rule = {
   },
   async whyDown(outage, cluster) {
     const stall = stallOf(outage, cluster);
-    if (!stall || !(await keptRunning(outage, cluster))) return undefined;
+    if (!stall || !(await mayBeNetwork(outage, cluster))) return undefined;
     const { sender, receiver, timeout, closed } = stall;
     const [from, to] = [serverName(sender), serverName(receiver)];
     return {

@@ -4,6 +4,7 @@ import { cpuStarved } from './cpuStarved.ts';
 import { frozen } from './frozen.ts';
 import { gcPause } from './gcPause.ts';
 import { gcPausesWithoutOutage } from './gcPausesWithoutOutage.ts';
+import { notReading } from './notReading.ts';
 import { slowPing } from './slowPing.ts';
 import { slowSteps } from './slowSteps.ts';
 import { stillSilent } from './stillSilent.ts';
@@ -14,6 +15,7 @@ export const pauseRules: readonly Rule[] = [
   slowPing,
   frozen,
   stillSilent,
+  notReading,
   slowSteps,
   gcPausesWithoutOutage,
   cpuStarved,

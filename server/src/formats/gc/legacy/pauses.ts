@@ -45,21 +45,20 @@ export function pauseOf(text: string, bracket: Bracket): GcEvent | undefined {
     .find((name) => name !== undefined);
   const young = generations.find(({ name }) => !OLD_GENERATION.test(name) && !CLASS_DATA.test(name));
   const includesOld = generations.some(({ name }) => OLD_GENERATION.test(name));
-  const names = nameOf(bracketText, { isFull, cmsPhase, young: young?.name, kinds });
+  const collectsWholeHeap = isFull || (includesOld && young !== undefined);
+  const names = nameOf(bracketText, { isFull, collectsWholeHeap, cmsPhase, young: young?.name, kinds });
   const heap = lastHeapChange(bracketText) ?? lastHeapUsage(bracketText);
   const durationMs = closingDuration(bracketText);
   const remarks = new Set([bracketText, ...nestedTexts].flatMap((part) => part.match(TROUBLE) ?? []));
   if (kinds.includes('initial-mark')) remarks.add('initial mark');
-  if (includesOld && !isFull) remarks.add(t('also collected the old generation'));
+  if (includesOld && !collectsWholeHeap) remarks.add(t('also collected the old generation'));
   return {
     kind: bracket.isClosed && durationMs !== undefined ? 'pause' : 'other',
     ...names,
     ...(cause !== undefined && { cause }),
     remarks: bracket.isClosed ? [...remarks] : [...remarks, t('entry truncated')],
     isFull,
-    ...((isFull || generations.length > 0) && {
-      collectsWholeHeap: isFull || (includesOld && young !== undefined),
-    }),
+    ...((isFull || generations.length > 0) && { collectsWholeHeap }),
     ...(durationMs !== undefined && { durationMs }),
     ...(heap && { heap }),
     generations,
@@ -91,6 +90,7 @@ function causeIn(afterName: string, parentheses: readonly string[]): string | un
 
 interface NameParts {
   readonly isFull: boolean;
+  readonly collectsWholeHeap: boolean;
   readonly cmsPhase: string | undefined;
   readonly young: string | undefined;
   readonly kinds: readonly string[];
@@ -99,7 +99,7 @@ interface NameParts {
 /** Returns a pause's name in the log, and its display title. */
 function nameOf(
   bracketText: string,
-  { isFull, cmsPhase, young, kinds }: NameParts,
+  { isFull, collectsWholeHeap, cmsPhase, young, kinds }: NameParts,
 ): { name: string; title: string } {
   if (isFull) return { name: 'Full GC', title: 'Full GC' };
   if (cmsPhase !== undefined)
@@ -111,7 +111,7 @@ function nameOf(
     const name = ['GC pause', ...kinds.map((kind) => `(${kind})`)].join(' ');
     return { name, title: mixed ? 'Mixed GC' : 'Young GC' };
   }
-  if (young !== undefined) return { name: young, title: 'Young GC' };
+  if (young !== undefined) return { name: young, title: collectsWholeHeap ? 'Whole-heap GC' : 'Young GC' };
   // Without -XX:+PrintGCDetails the marking pauses of CMS look like this, with used(capacity) and no arrow.
   return {
     name: /^GC\s*--/.test(bracketText) ? 'GC--' : 'GC',

@@ -1,0 +1,64 @@
+import type { Span } from '../../log/instant.ts';
+import type { ByteSource } from '../../reading/source/byteSource.ts';
+import { eachSegment } from './eachSegment.ts';
+import { type Flow, Flows } from './flows.ts';
+import type { PacketIndex } from './packetIndex.ts';
+import { ACK, FIN, RST, SYN, u32 } from './segment.ts';
+
+/** A TCP segment with the numbers that its printed line leaves out. */
+export interface WirePacket {
+  readonly from: string;
+  readonly to: string;
+  /** In ms since 1970. */
+  readonly at: number;
+  readonly line: number;
+  readonly sequence: number;
+  readonly bytes: number;
+  readonly ack: number | undefined;
+  readonly ipId: number;
+  readonly hasZeroWindow: boolean;
+  readonly isPing: boolean;
+  readonly ends: 'FIN' | 'RST' | undefined;
+}
+
+export interface PacketQuery {
+  readonly span: Span;
+  /** Asked once for each direction of a connection. */
+  isWanted(from: string, to: string): boolean;
+  visit(packet: WirePacket): void;
+}
+
+/** Reads the packets of some connections without printing them, apart from handshakes. Rejects with an I/O error. */
+export function wirePackets(raw: ByteSource, index: PacketIndex, query: PacketQuery): Promise<void> {
+  const { span } = query;
+  const [flows, wanted] = [new Flows(), new Map<Flow, boolean>()];
+  return eachSegment(
+    raw,
+    index,
+    ({ frame, segment, bytes, packet }) => {
+      const flow = flows.flowOf(bytes, segment);
+      if (!wanted.has(flow)) wanted.set(flow, query.isWanted(flow.from, flow.to));
+      if (!wanted.get(flow)) return false;
+      const message = flow.process(bytes, segment, frame);
+      const { flags, sequence, length, ipId, window, ports } = segment;
+      const at = frame.seconds * 1000 + frame.micros / 1000;
+      const ends = (flags & RST) !== 0 ? 'RST' : (flags & FIN) !== 0 ? 'FIN' : undefined;
+      if (!flow.isDuplicate && (flags & SYN) === 0 && span.from <= at && at <= span.to)
+        query.visit({
+          from: flow.from,
+          to: flow.to,
+          at,
+          line: packet,
+          sequence,
+          bytes: length,
+          ack: (flags & (ACK | RST)) === ACK ? u32(bytes, ports + 8) : undefined,
+          ipId,
+          hasZeroWindow: window === 0 && ends !== 'RST',
+          isPing: message?.name === 'PING',
+          ends,
+        });
+      return false;
+    },
+    { span },
+  );
+}

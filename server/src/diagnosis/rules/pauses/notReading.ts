@@ -1,0 +1,65 @@
+import { t } from '@vscode/l10n';
+import { takeThreadDump } from '../../../advice/collect.ts';
+import { periodAt } from '../../../facts/cluster.ts';
+import { clearsNetwork } from '../../../facts/links/traffic/traffic.ts';
+import { serverName } from '../../../facts/names.ts';
+import { serverPausesIn } from '../../../facts/pauses/serverPauses.ts';
+import { shift } from '../../../log/instant.ts';
+import type { Rule } from '../../rule.ts';
+import { findMeasuredLink } from '../network/brokenLink.ts';
+
+export const notReading: Rule = {
+  id: 'frozen/not-reading',
+  kind: 'stood-still',
+  lacksRootCause: true,
+  doc: {
+    title: 'A server did not read from its connection',
+    evidence:
+      'The [traffic](traffic.md) of the connection that timed out is `unread`, and no pause or slow fsync explains that. It is only possible if the host acknowledged everything, and nothing shows its receive queue.',
+    fix: 'Check the CPU limits of the process, and what else ran on its host. A thread dump during the next occurrence shows what the reading thread waits for.',
+  },
+  async whyDown(outage, cluster) {
+    const link = await findMeasuredLink(outage, cluster);
+    if (!link) return undefined;
+    const { way, back, evidence } = link;
+    const isCleared = clearsNetwork([way, back]);
+    if (way.outcome !== 'unread' && !(way.sign === 'no-reply' && isCleared)) return undefined;
+    const reader = way.to;
+    const isOwn = reader === outage.server;
+    if (!isOwn) {
+      // A leader that paused or stepped down has a finding of its own.
+      const span = { from: shift(outage.from, -reader.timeoutMs), to: shift(outage.from, reader.timeoutMs) };
+      const isPaused = (await serverPausesIn(cluster, span)).some(({ server }) => server === reader);
+      if (isPaused || !link.bothRan || periodAt(reader, span.to)?.role !== 'leading') return undefined;
+    }
+    const [name, sender] = [serverName(reader), serverName(way.from)];
+    return {
+      certainty: way.outcome === 'unread' ? 'proven' : 'possible',
+      isMechanism: true,
+      servers: [reader],
+      guess: {
+        label: t('No reply'),
+        verbPhrase: isOwn
+          ? t('did not reply to {0} in time', sender)
+          : t('got no reply from {0} in time', name),
+        suspects: t('a blocked thread, a slow disk or a lack of CPU time on {0}', name),
+      },
+      label: t('Not reading'),
+      verbPhrase: isOwn
+        ? t('did not read from its connection to {0} in time', sender)
+        : t('dropped out because {0} did not read from their connection in time', name),
+      ...(isCleared && { detail: t('The network delivered the packets in both directions.') }),
+      fix: () => [
+        t(
+          'Check the CPU limits of {0}, and what else used the CPU, memory or disk of its host at that time.',
+          name,
+        ),
+        takeThreadDump(
+          t('If it happens again, a thread dump of {0} shows what its threads wait for.', name),
+          [reader],
+        ),
+      ],
+      evidence,
+    };
+  },
+};

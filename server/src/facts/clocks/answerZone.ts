@@ -1,0 +1,25 @@
+import type { ZoneSource } from '../../log/clock.ts';
+import type { Instant } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import { formatMoment } from '../../log/zone.ts';
+import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
+import type { Cluster } from '../cluster.ts';
+
+/**
+ * Returns the time zone in which answers are printed: that of most servers or, without their logs, of most clients.
+ * The first wins a tie.
+ */
+export function zoneOfAnswers({
+  members,
+  clocks,
+  clients = [],
+}: Pick<Ensemble, 'members' | 'clocks' | 'clients'>): ZoneSource | undefined {
+  const ofServers = members.flatMap(
+    ({ node }) => clocks.get(node.logs.find(({ dialect }) => dialect.catalogue)?.uri ?? '')?.zone ?? [],
+  );
+  const zones = ofServers.length > 0 ? ofServers : clients.map(({ clock }) => clock.zone);
+  return [...listsBy(zones, ({ name }) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
+}
+
+export const formatAnswerTime = (at: Instant, { ensemble }: Cluster): string =>
+  formatMoment(at, zoneOfAnswers(ensemble)?.name ?? 'UTC');

@@ -1,0 +1,154 @@
+// The one measurement of a lost quorum connection. Rules and views read it, and it knows no causes.
+import { t } from '@vscode/l10n';
+import { cached } from '../../../log/cached.ts';
+import { lengthOf } from '../../../log/instant.ts';
+import type { TrafficOutcome } from '../../../protocol/traffic.ts';
+import { MINUTE_MS, SECOND_MS } from '../../../protocol/units.ts';
+import type { Cluster, Server } from '../../cluster.ts';
+import { asEvidence, type Evidence } from '../../evidence.ts';
+import { serverName } from '../../names.ts';
+import type { ServerOutage } from '../../outages/outages.ts';
+import { capturesOf } from '../capturedActivity.ts';
+import { type ByEnd, byEnd, ENDS, isFault, type Measurement, otherEnd, type Reading } from './direction.ts';
+import { measureCaptures } from './fromCaptures.ts';
+import { measureSamples } from './fromSamples.ts';
+import { type LostLink, lostLinkOf } from './lostLink.ts';
+import { readCaptures, type Recording } from './readCaptures.ts';
+import { readSamples } from './readSamples.ts';
+import { socketFlowOf } from './socketFlow.ts';
+
+export interface Direction extends Measurement {
+  readonly from: Server;
+  readonly to: Server;
+}
+
+export interface LinkTraffic {
+  readonly link: LostLink;
+  /** Both directions, the more telling one first. Empty if the data does not have the connection at that time. */
+  readonly directions: readonly Direction[];
+  /** The data that may be from its two hosts. */
+  readonly recordings: readonly Recording[];
+  /** The servers whose captures cover the time. */
+  readonly captured: readonly Server[];
+}
+
+const tcpDataOf = cached((cluster: Cluster) => [
+  ...cluster.logs.filter(({ log }) => log.dialect.connections?.fields),
+  ...capturesOf(cluster).filter(({ log }) => log.decoded?.packets),
+]);
+
+/** By the first line about the loss, which stays the same when diagnosis copies an outage. */
+const resultsOf = cached((_cluster: Cluster) => new Map<LostLink['trouble'], Promise<LinkTraffic>>());
+
+/** Measures the connection with whose loss an outage began. Undefined without tcpmon data or captures. */
+export async function trafficOf(outage: ServerOutage, cluster: Cluster): Promise<LinkTraffic | undefined> {
+  const link = tcpDataOf(cluster).length > 0 && !outage.stall ? lostLinkOf(outage, cluster) : undefined;
+  if (!link) return undefined;
+  const results = resultsOf(cluster);
+  if (!results.has(link.trouble)) results.set(link.trouble, measure(link, cluster));
+  return results.get(link.trouble);
+}
+
+async function measure(link: LostLink, cluster: Cluster): Promise<LinkTraffic> {
+  const { servers, timeout } = link;
+  const recordings = tcpDataOf(cluster).flatMap((dated): Recording[] => {
+    const owner = cluster.ensemble.memberOf(dated.log.uri)?.node;
+    const host = ENDS.find((end) => servers[end].node === owner?.name);
+    return host || owner?.myid === undefined ? [{ ...dated, host }] : [];
+  });
+  const captures = await readCaptures(
+    recordings.filter(({ log }) => log.decoded?.packets),
+    link,
+    cluster.omissions,
+  );
+  const packets = measureCaptures(captures, timeout);
+  // Without a timeout, there is only something to measure if the connection was reset.
+  const isWanted = timeout.waiter ?? ENDS.some((end) => packets?.[end].outcome === 'reset');
+  const both = isWanted ? combine(packets, await sampled(recordings, link, cluster)) : undefined;
+  const directions = ENDS.flatMap((end) =>
+    both ? { ...both[end], from: servers[end], to: servers[otherEnd(end)] } : [],
+  );
+  const covering = captures.filter(({ to }) => to >= timeout.to - SECOND_MS);
+  return {
+    link,
+    directions: directions.sort((a, b) => rankOf(a) - rankOf(b)),
+    recordings,
+    captured: ENDS.filter((end) => covering.some(({ host = end }) => host === end)).map(
+      (end) => servers[end],
+    ),
+  };
+}
+
+/** Reads the samples around the timeout, and further back if the connection had stalled before. */
+async function sampled(
+  recordings: readonly Recording[],
+  link: LostLink,
+  { omissions }: Cluster,
+): Promise<ByEnd<Measurement> | undefined> {
+  const { timeout } = link;
+  const logs = recordings.filter(({ log }) => log.dialect.connections?.fields);
+  const span = { from: timeout.from - 5 * SECOND_MS, to: timeout.to + lengthOf(timeout) };
+  const near = await readSamples(logs, link, span, omissions);
+  const beganEarlier = ENDS.some(
+    (end) => (socketFlowOf(near[end].socket, timeout).stall?.from ?? Infinity) < span.from + 2 * SECOND_MS,
+  );
+  const longer = beganEarlier
+    ? await readSamples(logs, link, { ...span, from: span.from - MINUTE_MS }, omissions)
+    : near;
+  return measureSamples(
+    byEnd((end) => (longer[end].socket.length > 0 ? longer : near)[end]),
+    timeout,
+  );
+}
+
+/** Orders readings: a fault of the network, one of the process, a sign of either, and then the rest. */
+export const rankOf = ({ outcome, sign }: Reading): number =>
+  outcome === 'unread' ? 1 : isFault({ outcome }) ? 0 : sign ? 2 : outcome === 'delivered' ? 3 : 4;
+
+/** Joins the two kinds of data. Captures know more about the wire, and tcpmon about what happens inside a host. */
+export function combine(
+  packets: ByEnd<Measurement> | undefined,
+  samples: ByEnd<Measurement> | undefined,
+): ByEnd<Measurement> | undefined {
+  if (!packets || !samples) return packets ?? samples;
+  const isExplained = ENDS.some((end) => rankOf(packets[end]) === 0);
+  return byEnd((end) => {
+    const [wire, socket] = [packets[end], samples[end]];
+    const isSocketBetter =
+      wire.outcome === 'unknown'
+        ? socket.outcome !== 'unknown' || rankOf(socket) < rankOf(wire)
+        : rankOf(wire) > 0 && (socket.outcome === 'unread' || (isFault(socket) && !isExplained));
+    const best = isSocketBetter ? socket : wire;
+    const isDropped = wire.sign === 'dropped-by-host' && best.outcome === 'lost';
+    return {
+      ...(isDropped ? wire : best),
+      outcome: best.outcome,
+      figures: [...wire.figures, ...socket.figures],
+    };
+  });
+}
+
+/** Whether the measurement shows that the network carried both directions. */
+export const clearsNetwork = ([first, second]: readonly Reading[]): boolean =>
+  [first, second].every(
+    (way) => way && (way.outcome === 'unread' || way.outcome === 'delivered' || way.sign === 'no-reply'),
+  );
+
+const OUTCOME_WORDS: Readonly<Record<TrafficOutcome, (figures: string) => string>> = {
+  lost: (figures) => t('lost, {0}', figures),
+  late: (figures) => t('late, {0}', figures),
+  unread: (figures) => t('unread, {0}', figures),
+  reset: (figures) => t('reset, {0}', figures),
+  delivered: (figures) => t('delivered, {0}', figures),
+  unknown: (figures) => t('unknown, {0}', figures),
+};
+
+export const directionText = ({ from, to, outcome, sign, text }: Direction): string =>
+  t(
+    '{0}: {1}',
+    `${serverName(from)} → ${serverName(to)}`,
+    outcome === 'unknown' && sign ? text : OUTCOME_WORDS[outcome](text),
+  );
+
+export const directionEvidence = (direction: Direction): Evidence | undefined =>
+  asEvidence(direction.at, directionText(direction));

@@ -1,0 +1,48 @@
+import type { ServerName } from './cause.ts';
+import type { IncidentLine } from './incidentLine.ts';
+import type { LineLocation } from './lineLocation.ts';
+
+export type TrafficOutcome = 'lost' | 'late' | 'unread' | 'reset' | 'delivered' | 'unknown';
+
+/** A measured value, with the line that shows it. */
+export interface TrafficFigure extends LineLocation {
+  /** A field of tcpmon, such as `RecvQ`, or a name of ours, such as `packetsSent`. */
+  name: string;
+  /** The end that it describes. */
+  of: 'sender' | 'receiver';
+  value: number;
+  /** The value before the fault, if it was another. */
+  first?: number;
+  /** The network interface, or the kind of TCP timer. */
+  subject?: string;
+}
+
+/** One direction of a lost quorum connection, over the timeout that ended it. */
+export interface Traffic {
+  from: ServerName;
+  to: ServerName;
+  outcome: TrafficOutcome;
+  /** `server 10 → server 9: lost, 0 of 11 packets arrived`. */
+  words: string;
+  /** The line of the deciding measurement. */
+  lines: IncidentLine[];
+  figures: TrafficFigure[];
+}
+
+/** What tcpmon data and packet captures add to an incident. */
+export interface WithTraffic {
+  /** Two entries for each connection. Those that show a fault come first. */
+  traffic?: Traffic[];
+  /** Present if nothing was measured because that data ends too early. It leads to the end of the data. */
+  trafficGap?: LineLocation & { words: string };
+  /** The servers whose packet captures cover the time. */
+  capturedOn?: ServerName[];
+}
+
+/** Lists what a first screen shows: both directions of the first connection, or else where the data ends. */
+export const trafficRows = ({ traffic = [], trafficGap }: WithTraffic = {}): (LineLocation & {
+  words: string;
+})[] =>
+  trafficGap
+    ? [trafficGap]
+    : traffic.slice(0, 2).flatMap(({ words, lines }) => lines.map((line) => ({ ...line, words })));
