@@ -8,6 +8,7 @@ import { checkPreceded } from './checks/precedingAction.ts';
 import { checkReading } from './checks/reading.ts';
 import { checkRuns, type ExpectedExit } from './checks/runs.ts';
 import { checkNoWrites, checkServing, checkStarts } from './checks/states.ts';
+import { checkTraffic } from './checks/traffic.ts';
 import { checkTrigger } from './checks/trigger.ts';
 import { checkFindings, checkText } from './checks/wording.ts';
 import type { Invocation, Product } from './product.ts';
@@ -27,6 +28,7 @@ const CHECKS = {
   complaint: checkComplaint,
   witnesses: checkWitnesses,
   preceded: checkPreceded,
+  traffic: checkTraffic,
   trigger: checkTrigger,
   reading: checkReading,
   hover: checkHover,

@@ -22,6 +22,8 @@ export interface Traffic {
   from: ServerName;
   to: ServerName;
   outcome: TrafficOutcome;
+  /** When the connection was lost. */
+  lostAt: number;
   /** `server 10 → server 9: lost, 0 of 11 packets arrived`. */
   words: string;
   /** The line of the deciding measurement. */
@@ -46,3 +48,11 @@ export const trafficRows = ({ traffic = [], trafficGap }: WithTraffic = {}): (Li
   trafficGap
     ? [trafficGap]
     : traffic.slice(0, 2).flatMap(({ words, lines }) => lines.map((line) => ({ ...line, words })));
+
+/** Puts first the connection that the same two servers lost nearest to an instant. */
+export function trafficNear(traffic: readonly Traffic[], at: number): Traffic[] {
+  const ends = [traffic[0]?.from.node, traffic[0]?.to.node];
+  const distance = ({ from, to, lostAt }: Traffic): number =>
+    ends.includes(from.node) && ends.includes(to.node) ? Math.abs(lostAt - at) : Number.MAX_VALUE;
+  return traffic.toSorted((a, b) => distance(a) - distance(b));
+}

@@ -10,6 +10,7 @@ import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, numberArgument, parseTimeRange, stringArgument } from './input.ts';
 import { type ToolContext, finishReading, unreadNote } from './toolContext.ts';
+import { trafficFigureRows } from './trafficText.ts';
 
 /** With more incidents than this, evidence is left out. A recurring incident counts once. */
 const MAX_WITH_EVIDENCE = 8;
@@ -29,9 +30,11 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
   const shown = hasEvidence
     ? answer
     : { ...answer, incidents: all.map((incident) => ({ ...incident, lines: [] })) };
-  const allBlocks = findingBlocks(shown, outputStyleFor(zone, context.names.nameOf));
+  const style = outputStyleFor(zone, context.names.nameOf);
+  const allBlocks = findingBlocks(shown, style);
   const skip = numberArgument(input, 'skip') ?? 0;
   const allRows = toAssistantRows(allBlocks.filter((block) => !('summary' in block)));
+  if (all.length === 1) allRows.push(...trafficFigureRows(all[0], style));
   if (skip > 0 && skip >= allRows.length)
     throw new CannotAnswer(t('The answer has only {0} entries.', allRows.length));
   const rows = allRows.slice(skip);

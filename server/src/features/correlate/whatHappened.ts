@@ -12,6 +12,7 @@ import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { Incident, PauseOrFreeze } from '../../protocol/incidents.ts';
+import { trafficNear } from '../../protocol/traffic.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -79,8 +80,11 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
-  if (incident?.traffic && window.notes)
-    extended.window = { ...window, notes: window.notes.filter((note) => note !== window.tcpNote) };
+  if (incident?.traffic) {
+    extended.incident = { ...incident, traffic: trafficNear(incident.traffic, at) };
+    if (window.notes)
+      extended.window = { ...window, notes: window.notes.filter((note) => note !== window.tcpNote) };
+  }
   if (pivot.uri !== undefined) extended.pivot = { ...extended.pivot, brief: shortMessage(pivot.text) };
   const state = await ensembleStateAt(extended, nearbyIncidents.history);
   const nearest = incident ? undefined : await nearestFinding(pivot, [snapshot], control);

@@ -67,6 +67,7 @@ async function describe(
     from: toProtocolName(from),
     to: toProtocolName(to),
     outcome,
+    lostAt: timeout.to,
     words: directionText(direction),
     lines: await readEvidence([directionEvidence(direction)], cluster, control),
     figures: [...figures, ...figure('longestGcPauseMs', 'sender', pause ? lengthOf(pause) : 0, gcLine)],

@@ -247,7 +247,8 @@ function acknowledged({ flow, timeout, capture, counted }: Way, back: Way): Read
     packets.some((packet) => isAtEnd(packet) && (packet.bytes > 0 || packet.ends) && ackOf(packet));
   if (!isAcknowledged(flow) && !isAcknowledged(back.flow)) return undefined;
   const [pings, replies] = [pingsOf(flow, timeout).length, pingsOf(back.flow, timeout).length];
-  if (timeout.waiter === back.sender || (replies > 1 && replies >= pings - 1))
+  const isClosed = capture.packets.some(({ ends, at }) => ends && at <= timeout.to + ACK_MS);
+  if (timeout.waiter === back.sender || (isClosed && replies > 1 && replies >= pings - 1))
     return {
       outcome: 'delivered',
       text: counted.length > 1 ? countText(counted) : t('acknowledged in time'),

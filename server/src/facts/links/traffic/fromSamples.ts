@@ -109,7 +109,8 @@ function receiverStood({ sender: { stall }, receiver, timeout }: Way, isBeyond: 
     valueOf(next, 'BytesReceived') > acked + FLAG_BYTES === isBeyond;
   const span = { from: stall.from + SECOND_MS, to: stall.to };
   const run = longestRun(receiver.samples, span, significantMs(timeout), stands);
-  return run !== undefined && run.to >= Math.min(stall.to, timeout.to) - SECOND_MS;
+  const until = Math.min(stall.to, timeout.to) - SECOND_MS;
+  return run !== undefined && run.to >= until && (isBeyond || lengthOf(run) >= until - stall.from);
 }
 
 /** Whether the data for whose ACK the sender waits has not arrived. */
@@ -152,9 +153,10 @@ function lost(way: Way): Reading | undefined {
           at: sender.stall?.samples[0]?.fields.SendQ,
         };
   const { sent, arrived, last } = segmentsOf(way);
+  const isDeaf = receiver.stall && riseOf(receiver.samples, 'SegsIn', receiver.stall) === 0;
   const isBlocked = lacksAck(reversed(way))
     ? arrived <= sent / 2
-    : lacksData(reversed(way)) && arrived === 0 && sent >= 2;
+    : lacksData(reversed(way)) && isDeaf && arrived === 0 && sent >= 2;
   return receiver.keepsTrying && !receiver.slowest && isBlocked
     ? {
         outcome: 'lost',

@@ -50,6 +50,7 @@ const MAX_COPIES = 64;
 function match(
   sent: readonly Packet[],
   received: readonly Packet[],
+  sentUntil: number,
 ): { transits: Transit[]; fastestMs: number; usualMs: number } {
   const [departuresOf, arrivalsOf] = [copiesOf(sent, sent), copiesOf(sent, received)];
   const times = sent
@@ -63,12 +64,18 @@ function match(
     const [departures, arrivals] = [departuresOf(packet), arrivalsOf(packet)];
     if (departures.length + arrivals.length > 2 * MAX_COPIES) return [];
     // Without an IP id, copies arrive in order. If some are missing, the shortest delay is assumed.
-    const departureOf = ({ ipId, at }: Packet, index: number): Packet | undefined =>
-      departures.find((copy) => ipId !== 0 && copy.ipId === ipId) ??
-      (arrivals.length === departures.length
-        ? departures[index]
-        : departures.findLast((copy) => copy.at + fastestMs <= at + JITTER_MS));
+    const departureOf = ({ ipId, at, sequence }: Packet, index: number): Packet | undefined => {
+      const same = departures.find((copy) => ipId !== 0 && copy.ipId === ipId);
+      if (same) return same;
+      const latest = departures.findLast((copy) => copy.at + fastestMs <= at + JITTER_MS);
+      // The copy that arrived may be missing from the sender's capture.
+      if (at - fastestMs > sentUntil || (ipId !== 0 && sequence === packet.sequence))
+        return latest && at - fastestMs - latest.at < JITTER_MS ? latest : undefined;
+      return arrivals.length === departures.length ? departures[index] : latest;
+    };
     const arrived = arrivals.find((arrival, index) => departureOf(arrival, index) === packet);
+    // An arrival that matches no copy leaves open which of them were lost.
+    if (!arrived && arrivals.some((arrival, index) => !departureOf(arrival, index))) return [];
     return { sent: packet, arrived, delayMs: arrived ? Math.max(0, arrived.at - packet.at - fastestMs) : 0 };
   });
   return { transits, fastestMs, usualMs: times[times.length >> 1] ?? NaN };
@@ -82,7 +89,7 @@ const shifted = (capture: Capture, ms: number): Capture => ({
 });
 
 const matchBoth = (captures: ByEnd<Capture>): ByEnd<ReturnType<typeof match>> =>
-  byEnd((end, other) => match(sentBy(end, captures[end]), sentBy(end, captures[other])));
+  byEnd((end, other) => match(sentBy(end, captures[end]), sentBy(end, captures[other]), captures[end].to));
 
 /** Finds a capture of each end. If their hosts are unknown, the order in which packets appear shows them. */
 export function pairCaptures(all: readonly Capture[]): CapturePair | undefined {
