@@ -52,14 +52,13 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     const answer = await request;
     assert.equal(correlationTitle(answer), 'Around 17:49:46.803 +08:00 · server 5 (leader)');
     assert.deepEqual(keyLabels(answer), [
-      '−10.0 s  server 4  quorum.pcap:845',
       '−9.2 s  server 4  gc.log:201',
       '−1.0 s  server 5  zookeeper.log:284',
       '+6.5 s  server 4  zookeeper.log:216',
       '+6.5 s  server 4  zookeeper.log:281',
+      '+6.6 s  server 4  zookeeper.log:298',
     ]);
-    const [packet, gc, , exception] = (answer.keyLines ?? []).map(shortMessage);
-    assert.match(packet ?? '', /^No data from server 4 for 16\.5 s, only TCP ACKs · /);
+    const [gc, , exception] = (answer.keyLines ?? []).map(shortMessage);
     assert.match(gc ?? '', /^Full GC \(Allocation Failure\) 15\.747 s/);
     assert.equal(exception, 'Exception when following the leader · SocketException: Broken pipe');
   });
@@ -69,7 +68,7 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     const locations = (answer.keyLines ?? []).map(({ uri, line }) => `${nameOf(uri)}:${line + 1}`);
     assert.deepEqual(
       formatEvidence(answer, 'text', nameOf)
-        .split('\n\n')[2]
+        .split('\n\n')[3]
         ?.match(/\S+:\d+(?=\)$)/gm),
       locations,
     );
@@ -93,7 +92,7 @@ describe('the key lines (the most important lines) around a read timeout', () =>
       ...foldedLines,
       ...servers.flatMap(({ line, status }) => (status ? [] : (line ?? []))),
     ];
-    assert.deepEqual(all.map(({ line = 0 }) => line + 1).sort(), [201, 216, 281, 284, 845]);
+    assert.deepEqual(all.map(({ line = 0 }) => line + 1).sort(), [201, 216, 281, 284, 298]);
   });
 
   it('stay where they are when unusual rows arrive late', async () => {

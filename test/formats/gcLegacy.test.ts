@@ -73,10 +73,7 @@ describe('legacy serial and parallel collectors', () => {
     assert.equal(record.line, 0);
     assert.equal(record.endLine, 2);
     assert.equal(iso(record.stamp), '2023-10-24T09:51:04.410Z');
-    assert.equal(
-      record.message,
-      'Young GC (Allocation Failure, also collected the old generation) 0.208 s, 485 MB → 31 MB of 495 MB',
-    );
+    assert.equal(record.message, 'Whole-heap GC (Allocation Failure) 0.208 s, 485 MB → 31 MB of 495 MB');
     assert.equal(record.fields['durationMs'], 207.9389);
     assert.equal(record.fields['fullByEffect'], true);
     assert.equal(record.fields['full'], false);
@@ -102,7 +99,7 @@ describe('legacy CMS', () => {
       'concurrent INFO CMS-concurrent-mark 0.117 s, not a pause',
       'pause INFO CMS remark (CMS Final Remark) 20.0 ms, 63 MB → 63 MB of 124 MB',
       'pause INFO Young GC (CMS Final Remark) 11.5 ms, 79 MB → 63 MB of 124 MB',
-      'pause ERROR Young GC (Allocation Failure, promotion failed, concurrent mode failure, also collected the old generation) 2.960 s, 123 MB → 39 MB of 124 MB',
+      'pause ERROR Whole-heap GC (Allocation Failure, promotion failed, concurrent mode failure) 2.960 s, 123 MB → 39 MB of 124 MB',
       'concurrent INFO CMS-concurrent-sweep 0.150 s, not a pause',
     ]);
   });

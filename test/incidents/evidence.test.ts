@@ -35,8 +35,7 @@ describe('each line of an incident says what it proves', () => {
         'zk-4/zookeeper.log:298  server 4 rejoined',
       ],
       [
-        'zk-4/capture/quorum.pcap:1474  last data from server 5 before the silence',
-        'zk-4/capture/quorum.pcap:1477  6 TCP retransmissions to server 5, unanswered',
+        'zk-5/capture/quorum.pcap:1477  server 5 → server 4: lost, 0 of 9 packets arrived',
         'zk-5/zookeeper.log:311  server 5 (leader) timed out waiting for server 4',
         'zk-4/zookeeper.log:344  server 4 timed out waiting for the leader (server 5)',
         'zk-4/zookeeper.log:442  server 4 rejoined',

@@ -78,15 +78,15 @@ follower-lost, network, first 8: Server 8 was cut off from server 9 by packet lo
 `,
     ));
 
-  it('proves packet loss by the first and the last retransmission', async () => {
+  it('proves packet loss by the first retransmission in each direction', async () => {
     const { snapshot } = await openPaths([SAMPLE], DEFAULT_SETTINGS);
     const { incidents: found } = await incidents(snapshot);
-    const lines = found.at(-1)?.lines.filter(({ text }) => text.includes('RetransTotal'));
+    const lines = found.at(-1)?.traffic?.flatMap((direction) => direction.lines);
     assert.deepEqual(
       lines?.map(({ instant, myid, text }) => [new Date(instant).toISOString(), myid, text]),
       [
+        ['2023-10-25T06:42:08.000Z', 9, 'RetransTotal 3 · 10.20.0.143:2888 → 10.20.0.141:42652 (java)'],
         ['2023-10-25T06:42:08.000Z', 8, 'RetransTotal 2 · 10.20.0.141:42652 → 10.20.0.143:2888 (java)'],
-        ['2023-10-25T06:42:17.000Z', 8, 'RetransTotal 6 · 10.20.0.141:42652 → 10.20.0.143:2888 (java)'],
       ],
     );
   });

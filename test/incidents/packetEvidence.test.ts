@@ -40,7 +40,7 @@ it('the sample incident is explained by its GC pause, its packets and its transa
   const { out } = await runCli(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
   assert.match(out, /What happened\n +ZooKeeper kept its quorum\. Server 4 paused for 15\.7 s \(Full GC\)/);
   assert.match(out, /GC\(66\) Pause Full.*server 4 paused for 15\.7 s · zk-4\/gc\.log:201/);
-  assert.match(out, /No data from server 4 for 16\.5 s, only TCP ACKs/);
+  assert.match(out, /server 5 → server 4: 34 packets acknowledged, no reply in time/);
   const session = await runCli(['session', '0x400021d7c6d0000', '.'], { cwd });
   assert.match(session.out, /version-2\/log\.100000001:118/);
 });
@@ -53,6 +53,6 @@ it('refreshing the server details of a complete correlation changes nothing', as
   const correlation = (await client.execute('logLens.correlate', question)) as Correlation;
   const renewed = await client.connection.sendRequest<Correlation>('logLens/members', { correlation });
   client.dispose();
-  assert.match(renewed.highlights?.[0]?.title ?? '', /^The process of server 4 paused or froze/);
+  assert.match(renewed.incident?.traffic?.[0]?.words ?? '', /^server 5 → server 4/);
   assert.deepEqual(renewed, correlation);
 });

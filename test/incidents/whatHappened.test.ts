@@ -69,9 +69,9 @@ describe('a correlation during an incident', () => {
 
   it('names the servers in the key lines that come from packet captures', async () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
-    const lines =
-      (await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler')).get('In time order') ?? '';
-    assert.match(lines, /\(No data from server 4 for 16\.5 s/);
+    const sections = await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler');
+    const lines = sections.get('In time order') ?? '';
+    assert.match(sections.get('Traffic') ?? '', /server 5 → server 4: 34 packets acknowledged, no reply/);
     assert.match(lines, /\(server 4 lost the connection to the leader \(server 5\) · /);
   });
 

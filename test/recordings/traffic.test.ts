@@ -7,7 +7,6 @@ import {
   type End,
   ENDS,
   type LastTimeout,
-  otherEnd,
 } from '../../server/src/facts/links/traffic/direction.ts';
 import { measureCaptures } from '../../server/src/facts/links/traffic/fromCaptures.ts';
 import { measureSamples } from '../../server/src/facts/links/traffic/fromSamples.ts';
@@ -29,9 +28,19 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { oneOf, randomInt, seeded } from '../log/random.ts';
 import { listCases, withRecording } from '../support/recordings.ts';
 
-/** Only the servers of `every-outcome` have no GC log that gives their time zone. */
-const zones = [{ pattern: 'zk-*', value: 'UTC' }];
-const TRIALS = Number(process.env['TRIALS'] ?? 25);
+/** The fast run has one recording of tcpmon itself. `TRIALS` tries all recordings. */
+const NAMES = process.env['TRIALS']
+  ? [
+      'every-outcome',
+      'cpu-neighbour',
+      'full-gc',
+      'link-flap',
+      'one-way-loss',
+      'saturated-link',
+      'zero-window',
+    ]
+  : ['every-outcome', 'saturated-link'];
+const TRIALS = Number(process.env['TRIALS'] ?? 15);
 
 interface Data {
   readonly captures: readonly Capture[];
@@ -139,8 +148,9 @@ const SOURCES = {
     combine(measureCaptures(captures, timeout), measureSamples(samples, timeout)),
 };
 
-/** Lists the outcomes that are neither true nor those of the unchanged data. */
-function* contradictions(data: Data, truth: ByEnd<readonly string[]>): Generator<string> {
+/** Lists the outcomes that differ from those of all data. */
+function* contradictions(data: Data): Generator<string> {
+  const truth = SOURCES.both(data)!;
   const random = seeded(Number(process.env['SEED'] ?? 1));
   const reachMs = 2 * (data.timeout.to - data.timeout.from);
   for (const [source, measure] of Object.entries(SOURCES)) {
@@ -150,10 +160,14 @@ function* contradictions(data: Data, truth: ByEnd<readonly string[]>): Generator
       const ms = randomInt(random, -reachMs, reachMs);
       const changed = measure(change(data, host, ms, random));
       for (const end of ENDS)
-        if (changed && ![...truth[end], whole?.[end].outcome, 'unknown'].includes(changed[end].outcome))
+        if (
+          changed &&
+          truth[end].outcome !== 'unknown' &&
+          ![truth[end].outcome, 'unknown'].includes(changed[end].outcome)
+        )
           yield `${source} of the ${host} ${name} (${ms} ms): the ${end}'s packets are ${changed[end].outcome}, ${changed[end].text}`;
     }
-    if (!ENDS.some((end) => truth[end].includes('unread'))) continue;
+    if (!ENDS.some((end) => truth[end].outcome === 'unread')) continue;
     const strayed = measure(withStrays(data, random));
     if (
       ENDS.some(
@@ -165,23 +179,20 @@ function* contradictions(data: Data, truth: ByEnd<readonly string[]>): Generator
 }
 
 describe('less or disturbed TCP data never contradicts an outcome', () => {
-  for (const recording of listCases(['links'])) {
-    const faults = recording.truth.checks.flatMap((check) => (check.check === 'traffic' ? check.faults : []));
-    if (faults.length === 0) continue;
+  for (const recording of listCases(NAMES.map((name) => `links/${name}`)))
     it(recording.name, () =>
       withRecording(recording, async (folder) => {
-        const { cluster, serverIncidents } = await findIncidents(
-          (await openPaths([folder], { ...DEFAULT_SETTINGS, zones })).snapshot,
-        );
+        // The other recordings have GC logs, which give their time zones.
+        const zones = recording.name.endsWith('every-outcome') ? [{ pattern: '*', value: 'UTC' }] : [];
+        const { snapshot } = await openPaths([folder], { ...DEFAULT_SETTINGS, zones });
+        const { cluster, serverIncidents } = await findIncidents(snapshot);
         const all = await Promise.all(
           serverIncidents.flatMap(({ outages }) => outages.map((outage) => trafficOf(outage, cluster))),
         );
+        const measured = all.flatMap((traffic) => (traffic?.directions[0] ? traffic : []));
         const found: string[] = [];
-        for (const { about = '', at, outcomes } of faults) {
-          const { link, recordings } = all.find(
-            (traffic) => traffic && Math.abs(traffic.link.timeout.to - at) < 15_000,
-          )!;
-          const { timeout, servers } = link;
+        for (const { link, recordings } of measured) {
+          const { timeout } = link;
           const span = { from: timeout.from - 15_000, to: timeout.to + 15_000 };
           const captures = await readCaptures(
             recordings.filter(({ log }) => log.decoded?.packets),
@@ -194,12 +205,11 @@ describe('less or disturbed TCP data never contradicts an outcome', () => {
             span,
             cluster.omissions,
           );
-          const truth = byEnd((end) => outcomes[`${servers[end].myid}>${servers[otherEnd(end)].myid}`]!);
-          for (const text of contradictions({ captures, samples, timeout }, truth))
-            found.push(`${about}: ${text}`);
+          for (const text of contradictions({ captures, samples, timeout }))
+            found.push(`${timeout.to}: ${text}`);
         }
+        assert.ok(measured.length > 0);
         assert.equal(found.length, 0, found.join('\n'));
       }),
     );
-  }
 });

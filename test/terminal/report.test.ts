@@ -75,7 +75,7 @@ describe('log-lens report', () => {
     assert.equal(code, 0);
     assert.match(
       readFileSync(join(cwd, 'report.md'), 'utf8'),
-      /\n### Connections\n\n- Server 8 lost its leader after TCP retransmissions on the connection between 10\.255\.0\.143:2888 and 10\.255\.0\.141:41168 \(count: 3; the first was 1\d(?:\.\d)? s before the loss\)\.\n/,
+      /\n### Connections\n\n- Server 8 lost its leader \(server 9 → server 8: unknown, 2 TCP retransmissions; server 8 → server 9: unknown, not measured\)\.\n/,
     );
   });
 

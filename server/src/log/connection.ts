@@ -58,6 +58,25 @@ export interface TcpSegment {
   readonly ends: 'FIN' | 'RST' | undefined;
 }
 
+/** A TCP segment with the numbers that its printed line leaves out. */
+export interface WirePacket {
+  readonly from: string;
+  readonly to: string;
+  /** In ms since 1970. */
+  readonly at: number;
+  readonly line: number;
+  readonly sequence: number;
+  readonly bytes: number;
+  readonly ack: number | undefined;
+  readonly ipId: number;
+  readonly hasZeroWindow: boolean;
+  readonly isPing: boolean;
+  readonly ends: 'FIN' | 'RST' | undefined;
+}
+
+/** Returns how far sequence number `a` is ahead of `b`, allowing for wraparound at 2^32. */
+export const sequenceDiff = (a: number, b: number): number => (a - b) | 0;
+
 /** Reads TCP connections from the lines and records of a log. */
 export interface ConnectionReader {
   /**

@@ -10,8 +10,8 @@ import { runCli } from '../../support/terminal.ts';
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
 const BROKEN_PIPE = 'java.net.SocketException: Broken pipe';
 
-/** A follower, how many ms after the leader's timeout it reacts, and with which error. */
-type Dropout = readonly [myid: number, lateMs: number, error: string];
+/** A follower, how many ms after the leader's timeout it reacts, with which error, and with which earlier dropout. */
+type Dropout = readonly [myid: number, lateMs: number, error: string, turn?: number];
 const freezes = (myid: number): Dropout => [myid, 350, BROKEN_PIPE];
 const isCutOff = (myid: number): Dropout => [myid, 20, TIMED_OUT];
 
@@ -22,7 +22,8 @@ function logsOf(tickTime: number, dropouts: readonly Dropout[], isLeaderQuiet = 
     `10:00:00.300 INFO QuorumPeer: tickTime set to ${tickTime}\n10:00:00.301 INFO QuorumPeer: syncLimit set to 2\n$&`,
   );
   const linesOf = (writer: number): string[] =>
-    dropouts.flatMap(([myid, lateMs, error], index) => {
+    dropouts.flatMap(([myid, lateMs, error, turn], position) => {
+      const index = turn ?? position;
       const time = timeAt(100 * (index + 1));
       const late = `${time}.${String(lateMs).padStart(3, '0')}`;
       if (writer === 3 && !isLeaderQuiet)
@@ -117,8 +118,14 @@ describe('a follower that drops out again and again', () => {
 });
 
 describe('the leader at the end of all failed links', () => {
-  it('is named first, with one block of advice', async () => {
-    const { summary, recurrences } = await diagnose(logsOf(200, [1, 2, 1, 2].map(isCutOff)));
+  it('is not suspected for that alone', async () => {
+    assert.doesNotMatch(await summaryOf(logsOf(5_000, [1, 2, 1, 2].map(isCutOff))), /^Server 3/m);
+  });
+
+  it('is named first if its links also failed together, with one block of advice', async () => {
+    const { summary, recurrences } = await diagnose(
+      logsOf(200, [...[1, 2, 1, 2].map(isCutOff), [1, 20, TIMED_OUT, 3]]),
+    );
     assert.deepEqual([summary.length, recurrences.map(({ host }) => host?.myid)], [1, [3]]);
     assert.match(
       summary[0]?.words ?? '',

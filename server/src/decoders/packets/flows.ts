@@ -1,8 +1,9 @@
+import { sequenceDiff } from '../../log/connection.ts';
 import { parseEndpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { isElectionPort, isQuorumPort } from '../../log/ports.ts';
 import { ElectionReader } from './election.ts';
 import type { FrameReader } from './frames.ts';
-import { type PacketMessage, type PacketMessageReader, sequenceDiff } from './message.ts';
+import type { PacketMessage, PacketMessageReader } from './message.ts';
 import { isPing, QuorumReader } from './quorum.ts';
 import { FIN, RST, type Segment, SYN, u16, u32 } from './segment.ts';
 

@@ -26,6 +26,3 @@ export interface PacketMessageReader {
     isRetransmission: boolean,
   ): PacketMessage | undefined;
 }
-
-/** Returns how far sequence number `a` is ahead of `b`, allowing for wraparound at 2^32. */
-export const sequenceDiff = (a: number, b: number): number => (a - b) | 0;

@@ -1,4 +1,5 @@
-import { type PacketMessage, type PacketMessageReader, sequenceDiff } from './message.ts';
+import { sequenceDiff } from '../../log/connection.ts';
+import type { PacketMessage, PacketMessageReader } from './message.ts';
 import { u32 } from './segment.ts';
 
 /** The packets of ZooKeeper's quorum protocol, by their numbers. */

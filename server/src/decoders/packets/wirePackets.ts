@@ -1,25 +1,10 @@
+import type { WirePacket } from '../../log/connection.ts';
 import type { Span } from '../../log/instant.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { eachSegment } from './eachSegment.ts';
 import { type Flow, Flows } from './flows.ts';
 import type { PacketIndex } from './packetIndex.ts';
 import { ACK, FIN, RST, SYN, u32 } from './segment.ts';
-
-/** A TCP segment with the numbers that its printed line leaves out. */
-export interface WirePacket {
-  readonly from: string;
-  readonly to: string;
-  /** In ms since 1970. */
-  readonly at: number;
-  readonly line: number;
-  readonly sequence: number;
-  readonly bytes: number;
-  readonly ack: number | undefined;
-  readonly ipId: number;
-  readonly hasZeroWindow: boolean;
-  readonly isPing: boolean;
-  readonly ends: 'FIN' | 'RST' | undefined;
-}
 
 export interface PacketQuery {
   readonly span: Span;

@@ -1,12 +1,15 @@
 import { t } from '@vscode/l10n';
 import { searchLog } from '../../files/searchLog.ts';
 import { type Instant, type Interval, shift, type Span } from '../../log/instant.ts';
+import { addTo } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Highlight, Writer } from '../../protocol/correlation.ts';
+import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { parseHeaderLine } from '../../reading/records/nearbyHeaders.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import type { Cluster } from '../cluster.ts';
+import type { Cluster, Server } from '../cluster.ts';
+import { isQuorum } from '../quorum.ts';
 import { appliedOperations } from '../znodes/appliedOperations.ts';
 
 /** How many sessions, and how many paths of each, are listed. */
@@ -215,3 +218,30 @@ export const writerHighlight = (writer: Writer, pivot: number): Highlight => ({
   deltaMs: writer.first.instant - pivot,
   count: 1,
 });
+
+/** Finds a transaction in a span that a quorum of the servers has in its logs. Never rejects. */
+export async function majorityWriteIn(span: Interval, cluster: Cluster): Promise<LineLocation | undefined> {
+  const { logs, ensemble, omissions } = cluster;
+  const holders = new Map<unknown, Server[]>();
+  for (const server of cluster.members) {
+    const own = logs.filter(({ log }) => ensemble.memberOf(log.uri)?.node.name === server.node);
+    for (const dated of transactionLogsFor(span, own)) {
+      const first = await firstWriteIn(span, dated).catch(omissions.onUnreadable(dated.log));
+      if (!first) continue;
+      addTo(holders, first.zxid, server);
+      if (isQuorum(holders.get(first.zxid) ?? [], span.from, cluster)) return first;
+      break;
+    }
+  }
+  return undefined;
+}
+
+async function firstWriteIn(
+  { from, to }: Interval,
+  { log, clock }: DatedLog,
+): Promise<(LineLocation & { zxid: unknown }) | undefined> {
+  const window = { from: clock.toStamp(from), to: clock.toStamp(to) };
+  for await (const [first] of recordsBetween({ ...log, timeIndex: await log.timeIndex() }, window))
+    if (first) return { uri: log.uri, line: first.record.line, zxid: first.record.fields['zxid'] };
+  return undefined;
+}

@@ -4,7 +4,7 @@ import { votersAt } from '../../facts/history/clusterTimeline.ts';
 import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
 import { witnessesAt } from '../../facts/sessions/witnesses.ts';
-import { majorityWriteIn } from '../../facts/storage/majorityWrite.ts';
+import { majorityWriteIn } from '../../facts/storage/writes.ts';
 import { witnessSentences } from '../../incidents/witnessTexts.ts';
 import { instant, type Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';

@@ -42,7 +42,10 @@ export function storyOf(finding: StorySubject): StoryRow[] {
     }),
     ...[...lines, ...directions.filter((line) => !lines.some((other) => isSameLine(line, other)))]
       .filter((line) => !actions.some((action) => isSameLine(line, action.lines[0])))
-      .map((line) => rowOf(line, finding)),
+      .map((line) => ({
+        ...rowOf(line, finding),
+        ...(!line.role && directions.some((other) => isSameLine(line, other)) && { role: t('traffic') }),
+      })),
   ].sort((a, b) => timeOf(a) - timeOf(b));
   const causeRow = rows.find(({ isCause }) => isCause);
   if (!causeRow || causeRow.at !== undefined) return rows;

@@ -50,11 +50,13 @@ export function measureCaptures(
   const pair = pairCaptures(covering);
   const main = pair?.captures.leader ?? maxBy(covering, ({ packets }) => packets.length);
   if (!main) return undefined;
-  const closedAt = main.packets.find(({ ends }) => ends)?.at ?? Infinity;
+  const captures = pair?.captures ?? byEnd(() => main);
+  const closedAt = Math.min(
+    ...ENDS.map((end) => captures[end].packets.find(({ ends }) => ends)?.at ?? Infinity),
+  );
   const to = Math.min(logged.to, closedAt);
   const waiter = closedAt < logged.to - significantMs(logged) ? undefined : logged.waiter;
   const timeout = { from: to - lengthOf(logged), to, waiter };
-  const captures = pair?.captures ?? byEnd(() => main);
   const flows = byEnd((end) => packetFlowOf(end, captures[end], timeout));
   const stalls = ENDS.flatMap((end) => flows[end].stall?.from ?? []);
   const span = { from: stalls.length > 0 ? Math.min(...stalls) : timeout.from, to };
@@ -212,6 +214,8 @@ function arrivedMeanwhile({ pair, transits, counted, span, timeout }: Way, back:
   );
   const meanwhile = longer.filter(({ sent }) => failingUntil < span.from || sent.at <= failingUntil + ACK_MS);
   if (meanwhile.length < MIN_ARRIVALS || !all?.every(isInTime) || !longer.every(isInTime)) return undefined;
+  if (transits.some((transit) => transit.arrived && transit.sent.at > to && !isInTime(transit)))
+    return undefined;
   const shown = counted.length >= MIN_ARRIVALS ? counted : meanwhile;
   return { outcome: 'delivered', text: countText(shown), at: shown.at(-1)?.arrived };
 }
@@ -237,7 +241,7 @@ function acknowledged({ flow, timeout, capture, counted }: Way, back: Way): Read
   const isAtEnd = isIn({ from: timeout.to - 2 * significantMs(timeout), to: timeout.to + ACK_MS });
   const goesOn = ({ newData, ackOf }: PacketFlow): boolean =>
     newData.some((packet) => packet.at > timeout.to + ACK_MS && ackOf(packet));
-  const last = flow.packets.findLast(isAtEnd);
+  const last = flow.packets.findLast((packet) => isAtEnd(packet) && packet.at <= timeout.to);
   if (!timeout.waiter || !last || !back.flow.packets.some(isAtEnd) || !flow.isSmooth || !back.flow.isSmooth)
     return undefined;
   // If the connection goes on, the capture's clock is wrong.
@@ -247,7 +251,10 @@ function acknowledged({ flow, timeout, capture, counted }: Way, back: Way): Read
     packets.some((packet) => isAtEnd(packet) && (packet.bytes > 0 || packet.ends) && ackOf(packet));
   if (!isAcknowledged(flow) && !isAcknowledged(back.flow)) return undefined;
   const [pings, replies] = [pingsOf(flow, timeout).length, pingsOf(back.flow, timeout).length];
-  const isClosed = capture.packets.some(({ ends, at }) => ends && at <= timeout.to + ACK_MS);
+  // The end that times out sends its FIN at once, unless the window is closed.
+  const close = capture.packets.find(({ ends }) => ends);
+  const isClosed = close?.ends === 'FIN' && close.at <= timeout.to + 2 * ACK_MS;
+  if (!isClosed && !flow.zeroWindow && !back.flow.zeroWindow) return undefined;
   if (timeout.waiter === back.sender || (isClosed && replies > 1 && replies >= pings - 1))
     return {
       outcome: 'delivered',

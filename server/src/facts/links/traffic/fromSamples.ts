@@ -30,6 +30,7 @@ import {
   FLAG_BYTES,
   isSame,
   longestRun,
+  MIN_LOSSY_SECONDS,
   riseOf,
   type SocketFlow,
   socketFlowOf,
@@ -100,6 +101,10 @@ function late(way: Way): Reading | undefined {
     : undefined;
 }
 
+/** Whether a run is clearly longer than the timeout. Until then, a missing packet may only be late. */
+const outlasts = (run: Span | undefined, timeout: Span): boolean =>
+  run !== undefined && lengthOf(run) >= lengthOf(timeout) + SECOND_MS;
+
 /** Whether the receiver stood still during the sender's stall, at the acknowledged byte or `isBeyond` it. */
 function receiverStood({ sender: { stall }, receiver, timeout }: Way, isBeyond: boolean): boolean {
   const acked = valueOf(stall?.samples[0], 'BytesAcked');
@@ -109,8 +114,13 @@ function receiverStood({ sender: { stall }, receiver, timeout }: Way, isBeyond: 
     valueOf(next, 'BytesReceived') > acked + FLAG_BYTES === isBeyond;
   const span = { from: stall.from + SECOND_MS, to: stall.to };
   const run = longestRun(receiver.samples, span, significantMs(timeout), stands);
-  const until = Math.min(stall.to, timeout.to) - SECOND_MS;
-  return run !== undefined && run.to >= until && (isBeyond || lengthOf(run) >= until - stall.from);
+  if (!run || run.to < Math.min(stall.to, timeout.to) - SECOND_MS) return false;
+  // Later packets do not overtake one that only waits in a queue.
+  const isOvertaken =
+    lengthOf(run) >= lengthOf(stall) - SECOND_MS &&
+    riseOf(run.samples, 'SegsIn', run) >= 2 &&
+    lengthOf(stall) >= lengthOf(timeout) - SECOND_MS;
+  return isBeyond || isOvertaken || (outlasts(run, timeout) && outlasts(stall, timeout));
 }
 
 /** Whether the data for whose ACK the sender waits has not arrived. */
@@ -157,7 +167,11 @@ function lost(way: Way): Reading | undefined {
   const isBlocked = lacksAck(reversed(way))
     ? arrived <= sent / 2
     : lacksData(reversed(way)) && isDeaf && arrived === 0 && sent >= 2;
-  return receiver.keepsTrying && !receiver.slowest && isBlocked
+  return receiver.keepsTrying &&
+    outlasts(receiver.stall, way.timeout) &&
+    sent > 0 &&
+    !receiver.slowest &&
+    isBlocked
     ? {
         outcome: 'lost',
         text: t('SegsOut rose by {0}, SegsIn by {1}', sent, arrived),
@@ -186,6 +200,7 @@ function arrivedMeanwhile(way: Way): Reading | undefined {
 function unanswered({ sender, receiver, timeout }: Way): Reading | undefined {
   const { stall, samples, keepsTrying, retries, retransmissions } = sender;
   if (!stall || !keepsTrying || retransmissions < 2 || sender.slowest || receiver.slowest) return undefined;
+  if (!outlasts(stall, timeout) && retries.length < MIN_LOSSY_SECONDS) return undefined;
   const rises = (field: Field): boolean =>
     riseOf(samples, field, { ...stall, to: Math.min(stall.to, timeout.to) }) > FLAG_BYTES;
   if (
@@ -231,13 +246,24 @@ function acknowledged({ sender, receiver, timeout }: Way, isReading: boolean): R
 
 function undecided({ sender, receiver, timeout }: Way): Reading {
   if (sender.slowest) return { outcome: 'unknown', text: rttText(sender), at: sender.slowest.fields.Rtt };
+  const retransmissions = riseOf(sender.samples, 'RetransTotal', timeout);
+  if (retransmissions > 1)
+    return {
+      outcome: 'unknown',
+      text: t('{0} TCP retransmissions', retransmissions),
+      at: lastOf(sender.samples, timeout)?.fields.RetransTotal,
+    };
   const [{ samples }, field] = sender.samples.some(isIn(timeout))
     ? [sender, 'SegsOut' as const]
     : [receiver, 'SegsIn' as const];
+  const last = lastOf(samples, timeout);
   return {
     outcome: 'unknown',
-    text: t('{0} rose by {1}', field, riseOf(samples, field, timeout)),
-    at: lastOf(samples, timeout)?.fields[field],
+    text:
+      valueOf(last, field) > 0
+        ? t('{0} rose by {1}', field, riseOf(samples, field, timeout))
+        : t('not measured'),
+    at: last?.fields[field],
   };
 }
 

@@ -1,6 +1,6 @@
 // Finds the packets of one capture in another. Offload splits and merges them, so they are matched by their bytes.
-import { sequenceDiff } from '../../../decoders/packets/message.ts';
 import { bisect } from '../../../log/bisect.ts';
+import { sequenceDiff } from '../../../log/connection.ts';
 import { addTo } from '../../../log/listsBy.ts';
 import { type ByEnd, byEnd, type End } from './direction.ts';
 import type { Capture, Packet } from './readCaptures.ts';

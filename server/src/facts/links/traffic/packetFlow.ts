@@ -1,6 +1,6 @@
 // What a single capture shows of one direction.
-import { sequenceDiff } from '../../../decoders/packets/message.ts';
 import { bisect } from '../../../log/bisect.ts';
+import { sequenceDiff } from '../../../log/connection.ts';
 import { lengthOf, type Span } from '../../../log/instant.ts';
 import { type End, maxBy, otherEnd, significantMs } from './direction.ts';
 import { sentBy } from './matchPackets.ts';

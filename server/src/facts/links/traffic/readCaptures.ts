@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import type { WirePacket } from '../../../decoders/packets/wirePackets.ts';
+import type { WirePacket } from '../../../log/connection.ts';
 import { instant, lengthOf, type Span, stamp } from '../../../log/instant.ts';
 import type { DatedLog } from '../../../workspace/clocks/datedLogs.ts';
 import type { Omissions } from '../../omissions.ts';

@@ -84,7 +84,7 @@ export const timerOf = (sample: Sample | undefined): string | undefined =>
   /[a-z]+/.exec(sample?.fields.Timer?.text ?? '')?.[0];
 
 /** A stall in which ACKs still come, or may have, needs retransmissions in this many seconds. */
-const MIN_LOSSY_SECONDS = 5;
+export const MIN_LOSSY_SECONDS = 5;
 
 export function socketFlowOf(samples: readonly Sample[], timeout: Span): SocketFlow {
   const minMs = significantMs(timeout);

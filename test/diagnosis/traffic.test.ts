@@ -1,0 +1,123 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { checkDiagnosis, diagnose, ensemble, type Files, follows } from '../support/diagnosis.ts';
+
+const TIMEOUT_AT = Date.UTC(2026, 2, 2, 10, 1, 10) / 1000;
+const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
+const [LEADER, LEARNER] = ['10.0.0.3:2888', '10.0.0.1:40000'];
+
+/** Gives the fields that differ from those of a healthy socket, for a second of the fault. It times out at 10. */
+type Fault = (second: number) => Record<string, number>;
+
+function exportOf(local: string, peer: string, fault: Fault, until: number): string {
+  return Array.from({ length: until + 21 }, (_, index) => index - 20)
+    .flatMap((second) => {
+      const count = 1_000 + 20 * Math.min(second, 10);
+      const counters = { BytesAcked: count, BytesReceived: count, SegsOut: count, SegsIn: count };
+      const fields = {
+        RecvQ: 0,
+        SendQ: 0,
+        Rtt: 2,
+        RetransTotal: 0,
+        ...counters,
+        ...(second >= 0 && fault(second)),
+      };
+      return Object.entries(fields).map(
+        ([name, value]) =>
+          `tcp,LocalAddr=${local},PeerAddr=${peer},Hostname=zk-${local[7]} ${name}=${value} ${TIMEOUT_AT - 10 + second}\n`,
+      );
+    })
+    .join('');
+}
+
+const filesWith = (leader: Fault, learner: Fault | undefined, until = 15): Files => ({
+  ...ensemble({
+    1: [
+      `10:01:10.005 WARN Learner: Exception when following the leader\n${TIMED_OUT}\n10:01:10.010 INFO QuorumPeer: LOOKING`,
+      follows('10:01:18'),
+    ],
+    3: [
+      `10:01:10 ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${TIMED_OUT}`,
+      '10:01:10.001 INFO LearnerHandler: Synchronously closing socket to learner 1.',
+    ],
+  }),
+  'zk-3/zoo.cfg': `tickTime=2000\nsyncLimit=5\n${[1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('')}`,
+  'zk-3/tcpmon.txt': exportOf(LEADER, LEARNER, leader, until),
+  ...(learner && { 'zk-1/tcpmon.txt': exportOf(LEARNER, LEADER, learner, until) }),
+});
+
+const retransmits: Fault = (second) => ({
+  SendQ: 60,
+  BytesAcked: 1_000,
+  BytesReceived: 1_000,
+  RetransTotal: Math.floor(Math.log2(second + 1)) + 2,
+  Retrans: 3,
+});
+const hearsNothing: Fault = () => ({ BytesAcked: 1_000, BytesReceived: 1_000, SegsIn: 1_000 });
+const doesNotRead: Fault = (second) => ({ RecvQ: 20 * Math.min(second, 10) });
+
+async function answerOf(files: Files): Promise<string> {
+  const { cause, traffic = [] } = (await diagnose(files)).incidents[0]!;
+  return [cause.id, ...traffic.map(({ from, to, outcome }) => `${from.myid}>${to.myid} ${outcome}`)].join(
+    ', ',
+  );
+}
+
+describe('the traffic in tcpmon data', () => {
+  it('shows the direction of a loss from both ends', async () =>
+    assert.equal(
+      await answerOf(filesWith(retransmits, hearsNothing)),
+      'network/one-way, 3>1 lost, 1>3 delivered',
+    ));
+
+  it('shows a loss from one end, but not its direction', async () =>
+    assert.equal(
+      await answerOf(filesWith(retransmits, undefined)),
+      'network/packet-loss, 3>1 unknown, 1>3 unknown',
+    ));
+
+  it('shows a delay if Rtt rises', () =>
+    checkDiagnosis(
+      'network/delay',
+      filesWith((second) => ({ ...retransmits(second), Rtt: 900 }), hearsNothing),
+      {
+        certainty: 'proven',
+        servers: [1],
+        words: /Packets from server 3 reached server 1 too late\. The other direction worked\./,
+        fix: /^Look for other traffic/,
+      },
+    ));
+
+  it('shows a process that does not read, whatever the stray retransmissions', async () => {
+    for (const perSecond of [0, 1])
+      await checkDiagnosis(
+        'frozen/not-reading',
+        filesWith((second) => ({ RetransTotal: perSecond * second }), doesNotRead),
+        {
+          certainty: 'proven',
+          servers: [1],
+          words: /Server 1 did not read .* The network delivered the packets in both directions\./,
+          fix: /CPU limits.*thread dump/,
+        },
+      );
+  });
+
+  it('blames neither if all was acknowledged and read', async () =>
+    assert.match(
+      await answerOf(
+        filesWith(
+          () => ({}),
+          () => ({}),
+        ),
+      ),
+      /^unknown\/.*, 3>1 delivered, 1>3 delivered$/,
+    ));
+
+  it('says that the data ends before the fault', async () => {
+    const { cause, trafficGap } = (await diagnose(filesWith(retransmits, undefined, -5))).incidents[0]!;
+    assert.deepEqual(
+      [cause.id, trafficGap?.words],
+      ['network/timeout', 'The tcpmon data of server 3 ends 15 s before the timeout.'],
+    );
+  });
+});
