@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { verdictRows } from '../../client/src/views/pickVerdict.ts';
 import { uriOfFile } from '../../server/src/files/fileUris.ts';
 import { correlationTitle } from '../../client/src/views/labels.ts';
 import { logsToVisit, pickLayout, searchRows, shortMessage } from '../../client/src/views/pickLines.ts';
@@ -61,6 +62,17 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     const [gc, , exception] = (answer.keyLines ?? []).map(shortMessage);
     assert.match(gc ?? '', /^Full GC \(Allocation Failure\) 15\.747 s/);
     assert.equal(exception, 'Exception when following the leader · SocketException: Broken pipe');
+  });
+
+  it('follow one row for each direction of the traffic, which leads to its measurement', async () => {
+    const rows = verdictRows(await request).filter(({ role }) => role === 'traffic');
+    assert.deepEqual(
+      rows.map(({ text, at }) => `${text} ${nameOf(at!.uri)}`),
+      [
+        'server 5 → server 4: 34 packets acknowledged, no reply in time capture/quorum.pcap',
+        'server 4 → server 5: delivered, 35 of 35 packets arrived capture/quorum.pcap',
+      ],
+    );
   });
 
   it('are the same in the terminal and in Copy Evidence', async () => {

@@ -84,6 +84,7 @@ describe('the traffic in tcpmon data', () => {
         certainty: 'proven',
         servers: [1],
         words: /Packets from server 3 reached server 1 too late\. The other direction worked\./,
+        evidence: /Rtt/,
         fix: /^Look for other traffic/,
       },
     ));
@@ -97,6 +98,7 @@ describe('the traffic in tcpmon data', () => {
           certainty: 'proven',
           servers: [1],
           words: /Server 1 did not read .* The network delivered the packets in both directions\./,
+          evidence: /RecvQ/,
           fix: /CPU limits.*thread dump/,
         },
       );

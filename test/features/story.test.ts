@@ -86,7 +86,7 @@ describe('the story of a finding', () => {
 
   it('has no row for a cause or an end that no line shows', async () => {
     const whole = await sampleIncident(0);
-    assert.deepEqual(rowsOf({ ...whole, unusual: [], lines: whole.lines.slice(1, -1) }), [
+    assert.deepEqual(rowsOf({ ...whole, unusual: [], traffic: [], lines: whole.lines.slice(1, -1) }), [
       'effect: server 5 (leader) timed out waiting for server 4',
     ]);
   });

@@ -431,7 +431,7 @@ describe('legacy tokens', () => {
         .tokens(lines, index)
         .map((token) => (token.kind === 'fact' ? token.explanation.title : token.kind));
       assert.ok(
-        titles.includes('Young GC (Allocation Failure): 0.208 s stop-the-world pause'),
+        titles.includes('Whole-heap GC (Allocation Failure): 0.208 s stop-the-world pause'),
         titles.join('; '),
       );
     }

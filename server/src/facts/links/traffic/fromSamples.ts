@@ -109,6 +109,8 @@ const outlasts = (run: Span | undefined, timeout: Span): boolean =>
 function receiverStood({ sender: { stall }, receiver, timeout }: Way, isBeyond: boolean): boolean {
   const acked = valueOf(stall?.samples[0], 'BytesAcked');
   if (!stall || acked === 0 || riseOf(stall.samples, 'BytesAcked', stall) !== 0) return false;
+  // A stall that began after the close is not the one that caused it.
+  if (/FIN|CLOS|LAST/.test(stall.samples[0]?.fields.State?.text ?? '')) return false;
   const stands = (previous: Sample, next: Sample): boolean =>
     isSame('BytesReceived', previous, next) &&
     valueOf(next, 'BytesReceived') > acked + FLAG_BYTES === isBeyond;

@@ -16,6 +16,7 @@ import { type ByEnd, byEnd, type End } from './direction.ts';
 import { type LostLink, lostSocketOf, type Observation } from './lostLink.ts';
 
 const SOCKET_FIELDS = [
+  'State',
   'RecvQ',
   'SendQ',
   'Rtt',
