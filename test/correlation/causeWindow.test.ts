@@ -69,6 +69,19 @@ describe('the correlation window of a line that reports a timeout', () => {
     assert.equal((await windowOf(files, NODE_9, 3)).back, 10_000);
   });
 
+  it("is not that of the learner's next connection", async () => {
+    const follower = followerLog(true)
+      .peer('10:32:31,700', 'QuorumPeer', 'LOOKING')
+      .peer('10:32:31,900', 'QuorumPeer', 'FOLLOWING');
+    const files = {
+      [NODE_9]: leaderLog(losesLearner, TRACE),
+      'node9/zoo.cfg': CONFIG,
+      'node8/zoo.cfg': 'server.8=10.255.0.141:2888:3888\n',
+      'node8/zookeeper.log': follower.text,
+    };
+    assert.equal((await windowOf(files, NODE_9, 1)).back, 10_000);
+  });
+
   it('reaches back by tickTime × initLimit if the learner was still joining', async () => {
     const files = {
       [NODE_9]: leaderLog(losesLearner, TRACE),

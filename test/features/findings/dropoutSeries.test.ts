@@ -10,8 +10,8 @@ import { runCli } from '../../support/terminal.ts';
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
 const BROKEN_PIPE = 'java.net.SocketException: Broken pipe';
 
-/** A follower, how many ms after the leader's timeout it reacts, with which error, and with which earlier dropout. */
-type Dropout = readonly [myid: number, lateMs: number, error: string, turn?: number];
+/** A follower, how many ms after the leader's timeout it reacts, with which error, and when if not in its turn. */
+type Dropout = readonly [myid: number, lateMs: number, error: string, seconds?: number];
 const freezes = (myid: number): Dropout => [myid, 350, BROKEN_PIPE];
 const isCutOff = (myid: number): Dropout => [myid, 20, TIMED_OUT];
 
@@ -22,16 +22,16 @@ function logsOf(tickTime: number, dropouts: readonly Dropout[], isLeaderQuiet = 
     `10:00:00.300 INFO QuorumPeer: tickTime set to ${tickTime}\n10:00:00.301 INFO QuorumPeer: syncLimit set to 2\n$&`,
   );
   const linesOf = (writer: number): string[] =>
-    dropouts.flatMap(([myid, lateMs, error, turn], position) => {
-      const index = turn ?? position;
-      const time = timeAt(100 * (index + 1));
+    dropouts.flatMap(([myid, lateMs, error, at], index) => {
+      const seconds = at ?? 100 * (index + 1);
+      const time = timeAt(seconds);
       const late = `${time}.${String(lateMs).padStart(3, '0')}`;
       if (writer === 3 && !isLeaderQuiet)
         return `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${TIMED_OUT}
 ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
       if (writer !== myid) return [];
       return `${late} WARN Learner: Exception when following the leader\n${error}
-${late} INFO QuorumPeer: LOOKING\n${follows(timeAt(100 * (index + 1) + 1))}`;
+${late} INFO QuorumPeer: LOOKING\n${follows(timeAt(seconds + 1))}`;
     });
   return Object.fromEntries(
     [1, 2, 3].map((myid) => [
@@ -124,7 +124,7 @@ describe('the leader at the end of all failed links', () => {
 
   it('is named first if its links also failed together, with one block of advice', async () => {
     const { summary, recurrences } = await diagnose(
-      logsOf(200, [...[1, 2, 1, 2].map(isCutOff), [1, 20, TIMED_OUT, 3]]),
+      logsOf(200, [...[1, 2, 1].map(isCutOff), [2, 20, TIMED_OUT, 306]]),
     );
     assert.deepEqual([summary.length, recurrences.map(({ host }) => host?.myid)], [1, [3]]);
     assert.match(

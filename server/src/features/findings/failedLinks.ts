@@ -68,16 +68,23 @@ export function suspectsOf(incident: Incident): ServerName[] {
 /** A host accounts for some failures if it is involved in more than this share. */
 const MOST = 0.75;
 
+/** Links that fail within this time fail together. */
+const TOGETHER_MS = 10_000;
+
 /**
  * Every link ends at the leader, so sharing them does not make it a suspect. Its links must have failed together,
  * or it must have had the trouble as a follower too.
  */
-const isSuspect = (host: ServerName, incidents: readonly Incident[]): boolean =>
-  incidents.some(
-    (incident) =>
-      hasServer(failedServersOf(incident), host) ||
-      distinctServers(incident.outages.filter(({ leader }) => leader?.node === host.node)).length > 1,
+function isSuspect(host: ServerName, incidents: readonly Incident[]): boolean {
+  const links = incidents.flatMap(({ outages }) => outages).sort((a, b) => a.from - b.from);
+  return (
+    incidents.some((incident) => hasServer(failedServersOf(incident), host)) ||
+    links.some(({ node, from }, index) => {
+      const next = links[index + 1];
+      return next !== undefined && next.node !== node && next.from - from <= TOGETHER_MS;
+    })
   );
+}
 
 /** Finds the host that accounts for most failures, and for more than any other. */
 function seriesOfSharedHost(failures: readonly Incident[]): LinkSeries | undefined {
