@@ -26,8 +26,12 @@ export interface UnwrappedLine {
 /** Removes what a log collector, such as Docker, syslog or `grep -H`, added to a line. */
 export type LogCollector = (line: string) => UnwrappedLine;
 
+const MAX_NEEDLE_LENGTH = 24;
+
 /** The text before every line of one source. Comparing its bytes is much quicker than unwrapping a line. */
 export class SourcePrefix {
+  /** A text that every line of the source has: the end of its host's name. */
+  readonly needle: Uint8Array;
   readonly #bytes: Uint8Array;
   /** Where the name of the source ends. Compose pads it to the longest name so far. */
   readonly #nameEnd: number;
@@ -39,6 +43,9 @@ export class SourcePrefix {
     this.#nameEnd = line.indexOf(source) + source.length;
     const host = stated?.host ?? source;
     this.#hostEnd = line.indexOf(host) + host.length - 1;
+    this.needle = new TextEncoder().encode(
+      source.slice(0, source.indexOf(host) + host.length).slice(-MAX_NEEDLE_LENGTH),
+    );
   }
 
   /** Whether the line at `start` is from this source. Undefined if only unwrapping it can tell. */

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
-import { detectGenericLog, HEAD_BYTES, partsIn } from '../formats/detect.ts';
-import type { Dialect } from '../log/format.ts';
+import { detectGenericLog, HEAD_BYTES, partsIn, verdictOn } from '../formats/detect.ts';
+import type { Dialect, FileHead } from '../log/format.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { recogniseFile } from './recogniseFile.ts';
 
@@ -20,12 +20,13 @@ const MAX_RECENT_FILES = 16;
 
 /**
  * Finds the dialect of a file. If several logs share the file, `name` selects among their dialects.
- * Undefined if there is none. Rejects with an I/O error.
+ * `sample` saves searching the file again. Undefined if there is none. Rejects with an I/O error.
  */
 export async function dialectOf(
   path: string,
   source: ByteSource,
   name?: string,
+  sample?: FileHead,
 ): Promise<Dialect | undefined> {
   const { size } = source;
   const bytes = Buffer.alloc(Math.min(HEAD_BYTES, size));
@@ -33,13 +34,21 @@ export async function dialectOf(
   const cachedEntry = recentFiles.find(
     (entry) => entry.path === path && entry.size === size && entry.head.equals(head),
   );
-  const found = cachedEntry ?? { path, head, size, dialects: await dialectsIn(path, source, head) };
+  const found = cachedEntry ?? { path, head, size, dialects: await dialectsIn(path, source, head, sample) };
   recentFiles = [found, ...recentFiles.filter((entry) => entry !== found)].slice(0, MAX_RECENT_FILES);
   return found.dialects.find((dialect) => name === undefined || dialect.name === name);
 }
 
-async function dialectsIn(path: string, source: ByteSource, headBytes: Buffer): Promise<Dialect[]> {
-  const { head, verdict } = await recogniseFile(basename(path), source, path, headBytes);
+async function dialectsIn(
+  path: string,
+  source: ByteSource,
+  headBytes: Buffer,
+  sample?: FileHead,
+): Promise<Dialect[]> {
+  const { head, verdict } =
+    sample && headBytes.includes(sample.lines[0] ?? '')
+      ? { head: sample, verdict: verdictOn(sample) }
+      : await recogniseFile(basename(path), source, path, headBytes);
   const found = 'found' in verdict ? verdict.found : detectGenericLog(head);
   if (!found) return [];
   const parts = partsIn(head, found).map(({ recognition }) => recognition.dialect);

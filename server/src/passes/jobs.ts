@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
 import { groupByServer, type GroupingResult, type GroupingInput } from '../grouping/groupByServer.ts';
-import type { Dialect, HeaderFinder, HeaderShape } from '../log/format.ts';
+import type { Dialect, FileHead, HeaderFinder, HeaderShape } from '../log/format.ts';
 import { type ScannedUnit, scanUnit, type ScanUnit } from '../reading/indexing/scan.ts';
 import { buildTimeIndex, type TimeIndex } from '../reading/indexing/timeIndex.ts';
 import { findText, type FoundLine, type SearchEnd, type SearchRange } from '../reading/search/findText.ts';
@@ -137,20 +137,25 @@ const readLog = <Result>(
   read: (source: ByteSource, dialect: Dialect) => Promise<Result>,
 ): Promise<Result> =>
   withLogSync(job, throwIfCancelled, async (source) => {
-    const { path, dialect: name, size } = job;
+    const { path, dialect: name, size, sample } = job;
     if (source.size < size) throw new Rewritten();
-    return read({ ...source, size }, await dialectNamed(name, path, source));
+    return read({ ...source, size }, await dialectNamed(name, path, source, sample));
   });
 
 const headerFinderOf = async (path: string, source: ByteSource, name: string): Promise<HeaderFinder> =>
   (await dialectNamed(name, path, source)).headerFinder();
 
 /** Recognises a log again. Rejects with {@link Rewritten} if it no longer has the dialect of this name. */
-async function dialectNamed(name: string, path: string, source: ByteSource): Promise<Dialect> {
+async function dialectNamed(
+  name: string,
+  path: string,
+  source: ByteSource,
+  sample?: FileHead,
+): Promise<Dialect> {
   // Loading all formats takes as long as the rest of a thread's startup, so only jobs that need them wait for
   // it.
   const { dialectOf } = await import('./dialectOf.ts');
-  const dialect = await dialectOf(path, source, name);
+  const dialect = await dialectOf(path, source, name, sample);
   if (!dialect) throw new Rewritten();
   return dialect;
 }

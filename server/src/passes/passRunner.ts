@@ -68,11 +68,20 @@ export class PassRunner {
     control: TaskControl = {},
     options: PassOptions = {},
   ): Promise<PassResult<Name>> {
-    const { path, range, dialect, size, fingerprint } = log;
+    const { path, range, sample, dialect, size, fingerprint } = log;
     const pass: Pass<PassResult<Name>> = passes[name];
     const { canResume, isCached } = pass;
     const urgency = urgencyOf(pass, options);
-    const job = { kind: 'pass', pass: name, path, range, dialect: dialect.name, size, options } as const;
+    const job = {
+      kind: 'pass',
+      pass: name,
+      path,
+      range,
+      sample,
+      dialect: dialect.name,
+      size,
+      options,
+    } as const;
     if (!isCached) return (await this.#threads.run(job, urgency, control)) as PassResult<Name>;
     // An extracted log is cached by its caller, who can look before extracting it.
     if (range) return fromBytes(pass, (await this.#threads.run(job, urgency, control)) as Uint8Array);

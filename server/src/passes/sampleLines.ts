@@ -85,7 +85,7 @@ export const findsAllSources = ({ size }: ByteSource, collector: LogCollector): 
   size <= (isSourcePrefix(collector) ? MAX_PREFIXED_BYTES : MAX_PARSED_BYTES);
 
 /** After this many lines of a source, only a few more are sampled. */
-const [MAX_LINES_OF_SOURCE, LATER_STEP] = [5_000, 1_000];
+const [MAX_LINES_OF_SOURCE, LATER_STEP] = [2_000, 1_000];
 
 /** Samples the sources of a file with prefixes. Most lines of a large one are skipped by their first bytes. */
 async function samplePrefixed(

@@ -60,8 +60,9 @@ export async function visitLinesWith(
     chunk.fill(0, filled, filled + AHEAD_BYTES);
     const lastLineFeed = isEnd ? filled - 1 : chunk.subarray(0, filled).lastIndexOf(LF);
     const used = lastLineFeed < 0 ? filled : lastLineFeed + 1;
-    const { length, starts } = prefix ? emptyOtherLines(chunk, used, prefix) : { length: used, starts: [] };
-    const firstLine = line;
+    const { length, starts } = prefix
+      ? emptyOtherLines(kernel, used, prefix)
+      : { length: used, starts: undefined };
     const offset = position - carriedOver;
     const positions = findMatches(kernel, texts, length);
     let countedUpTo = 0;
@@ -81,7 +82,7 @@ export async function visitLinesWith(
         bytes: chunk,
         start: textStart,
         end: last,
-        offset: offset + (starts[line - firstLine] ?? start),
+        offset: offset + (starts?.get(start) ?? start),
         line,
       });
       if (pending) await pending;
@@ -102,24 +103,31 @@ export async function visitLinesWith(
   returnKernel(kernel);
 }
 
-/** Reduces the lines of other sources to their line ends. Returns the new length, and where each line began. */
+/** Reduces the lines of other sources to their line ends. Returns the new length, and where each moved line began. */
 function emptyOtherLines(
-  chunk: Uint8Array,
+  kernel: Kernel,
   used: number,
   prefix: SourcePrefix,
-): { length: number; starts: number[] } {
+): { length: number; starts: Map<number, number> } {
+  const { chunk } = kernel;
   const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, used);
-  const starts: number[] = [];
-  let length = 0;
-  for (let start = 0, end = 0; start < used; start = end) {
-    end = bytes.indexOf(LF, start) + 1 || used;
-    starts.push(start);
-    if (prefix.isAt(chunk, start) === false) chunk[length++] = chunk[end - 1] ?? LF;
-    else {
-      if (length < start) chunk.copyWithin(length, start, end);
-      length += end - start;
+  const starts = new Map<number, number>();
+  let [length, end] = [0, 0];
+  const skipTo = (to: number): void => {
+    if (to > end) chunk.fill(LF, length, (length += kernel.countLines(to, end)));
+  };
+  for (const match of findMatches(kernel, [prefix], used)) {
+    const start = Math.max(end, chunk.lastIndexOf(LF, match) + 1);
+    if (match < end || prefix.isAt(chunk, start) === false) continue;
+    skipTo(start);
+    end = bytes.indexOf(LF, match) + 1 || used;
+    if (length < start) {
+      starts.set(length, start);
+      chunk.copyWithin(length, start, end);
     }
+    length += end - start;
   }
+  skipTo(used);
   return { length, starts };
 }
 
