@@ -62,10 +62,16 @@ describe("clients in a collector's form, without a server", () => {
         await namesIn(files),
         form === 'Compose' ? ['node-1-kafka-1', 'node-2-kafka-1'] : ['Kafka on node-1', 'Kafka on node-2'],
       );
-      const { rows } = await allLogs(await snapshotOf(files), { filter: { grep: [{ text: 'refused' }] } });
+      const { clients = [] } = await (await snapshotOf(files)).ensemble();
       assert.deepEqual(
-        rows.map(({ at, text }) => [at, /Closing socket.*Connection refused/.test(text)]),
-        BROKERS.map(() => [Date.parse('2026-03-02T10:04:00Z'), true]),
+        clients.map(({ events }) => [events.at(-1)?.at, events.at(-1)?.kind]),
+        BROKERS.map(() => [Date.parse('2026-03-02T10:04:00Z'), 'connection-refused']),
+      );
+      const { rows } = await allLogs(await snapshotOf(files), { filter: { grep: [{ text: 'refused' }] } });
+      // In a syslog, each line is a row.
+      assert.deepEqual(
+        rows.map(({ text }) => /Closing socket.*Connection refused/.test(text)),
+        BROKERS.map(() => !/syslog|journal/.test(form)),
       );
     });
 

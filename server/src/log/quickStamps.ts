@@ -1,22 +1,22 @@
-import { CR, ZERO } from './ascii.ts';
+import { COLON, CR, ZERO } from './ascii.ts';
 import type { HeaderFinder } from './format.ts';
 import type { Stamp } from './instant.ts';
 import type { LogCollector } from './wrapping.ts';
 
 /** The time of a header is within this many bytes. */
 const MAX_HEADER_BYTES = 400;
-const TIME = /\d:\d\d:(?=\d\d)/;
+const TIME = /\d:\d(?=\d:\d\d)/;
 
 /**
- * Finds stamps with a header finder, except on a line that begins like the last one up to its seconds. What a
+ * Finds stamps with a header finder, except on a line that begins like the last one up to the last digit of its minutes. What a
  * collector put before it need only be as long.
  */
 export class QuickStamps implements HeaderFinder {
   readonly #finder: HeaderFinder;
   readonly #unwrap: LogCollector | undefined;
-  #beforeSeconds: Uint8Array | undefined;
+  #known: Uint8Array | undefined;
   #column = 0;
-  #minute = 0;
+  #base = 0;
   /** Many finders are asked only once, and need not learn. */
   #isFirst = true;
 
@@ -26,10 +26,10 @@ export class QuickStamps implements HeaderFinder {
   }
 
   stampAt(bytes: Uint8Array, start: number, lineFeed: number): Stamp {
-    const known = this.#beforeSeconds;
+    const known = this.#known;
     const from = start + this.#column;
     if (known && from + known.length < lineFeed && startsWith(bytes, from, known)) {
-      const stamp = this.#minute + millisecondsAt(bytes, from + known.length);
+      const stamp = this.#base + withinTenMinutes(bytes, from + known.length);
       if (!Number.isNaN(stamp)) return stamp as Stamp;
     }
     const end = lineFeed > start && bytes[lineFeed - 1] === CR ? lineFeed - 1 : lineFeed;
@@ -44,12 +44,11 @@ export class QuickStamps implements HeaderFinder {
     const column = this.#unwrap?.(line.toString()).columnOf(0) ?? 0;
     const time = TIME.exec(line.toString('latin1', column, column + MAX_HEADER_BYTES));
     if (!time) return;
-    const seconds = column + time.index + time[0].length;
+    const end = column + time.index + time[0].length;
     this.#column = column;
-    this.#minute = stamp - millisecondsAt(line, seconds);
+    this.#base = stamp - withinTenMinutes(line, end);
     // Otherwise the stamp comes from another time on the line.
-    this.#beforeSeconds =
-      this.#minute % 60_000 === 0 ? new Uint8Array(line.subarray(column, seconds)) : undefined;
+    this.#known = this.#base % 60_000 === 0 ? new Uint8Array(line.subarray(column, end)) : undefined;
   }
 }
 
@@ -62,6 +61,10 @@ function digitAt(bytes: Uint8Array, at: number): number {
   const digit = (bytes[at] ?? 0) - ZERO;
   return digit >= 0 && digit <= 9 ? digit : NaN;
 }
+
+/** Reads `m:ss`, as ms. */
+const withinTenMinutes = (bytes: Uint8Array, start: number): number =>
+  bytes[start + 1] === COLON ? 60_000 * digitAt(bytes, start) + millisecondsAt(bytes, start + 2) : NaN;
 
 /** Reads `ss`, with or without a fraction. NaN if there are no such digits. */
 function millisecondsAt(bytes: Uint8Array, start: number): number {

@@ -20,7 +20,13 @@ import { countedRecords, type CountedRecords, hasLineIn } from './countedRecords
 import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
 import { hasLabelIn, logsOfServer, type MergeSource, withCopies } from './sources.ts';
-import { mayNameLog, namesLog, storedTemplateTest, withSplitLogs } from './storedFilters.ts';
+import {
+  mayNameLog,
+  namesLog,
+  shownTemplateTest,
+  storedTemplateTest,
+  withSplitLogs,
+} from './storedFilters.ts';
 import { Tracebacks, type TracedRecord } from './tracebacks.ts';
 
 /** How much a search parses of the logs in whose bytes it cannot find the text as shown. */
@@ -109,7 +115,7 @@ export class RecordFilter {
     );
     this.#options = options;
     this.#counted = counted;
-    this.#isLike = options.like?.length ? storedTemplateTest(options.like) : () => true;
+    this.#isLike = options.like?.length ? shownTemplateTest(options.like) : () => true;
     this.#isUnlike = storedTemplateTest(options.unlike ?? []);
     this.#routineTest = cachedAsync((log: DatedLog) => routineTest(log, () => incidentStarts(snapshot)));
     if (grep.length > 0) this.grep = new TextMatcher(grep);

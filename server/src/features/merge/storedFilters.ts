@@ -30,6 +30,22 @@ export function storedTemplateTest(
   };
 }
 
+/** The same for a filter that shows records. A line of a stack trace behind a collector's time used to be one. */
+export function shownTemplateTest(templates: readonly string[]): ReturnType<typeof storedTemplateTest> {
+  const hasTemplate = storedTemplateTest(templates);
+  return (item, dialect) =>
+    hasTemplate(item, dialect) ||
+    (dialect?.unwrap !== undefined &&
+      !dialect.catalogue &&
+      item.lines
+        .slice(1)
+        .some(
+          (line) =>
+            dialect.prefix?.isAt(Buffer.from(line), 0) !== false &&
+            hasTemplate({ ...item, lines: [line] }, dialect),
+        ));
+}
+
 /** Lists the messages that a wrapped record had with its collector's prefix, and without its stack trace. */
 const wrappedMessages = ({ record, lines: [line = ''] }: RecordLines): string[] => [
   ...new Set([record.message, ...[line, withoutExportedProgram(line)].map(messageOfWholeLine)]),

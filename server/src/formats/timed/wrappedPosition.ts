@@ -46,10 +46,14 @@ export function wrappedPosition(
     hasFractions: (own ?? base).hasFractions,
     wrapping: { unwrap, own },
     find(line) {
-      const { text, columnOf, collectedAt } = unwrap(line);
+      const { text, columnOf, collectedAt, stated } = unwrap(line);
       const date = own?.find(text);
       const isOnOneClock = base === collected || offset !== undefined;
-      if (!date) return isOnOneClock && !continuesRecord(text) ? collected?.find(line) : undefined;
+      // Each line of a syslog is a record, by which users filter.
+      if (!date)
+        return isOnOneClock && (stated?.isHostname || !continuesRecord(text))
+          ? collected?.find(line)
+          : undefined;
       const at = stampOf(date.stamp, line, collectedAt);
       return Number.isNaN(at)
         ? undefined

@@ -66,8 +66,8 @@ export async function buildTimeIndex(
 }
 
 /**
- * Builds the indexes of logs whose lines have different prefixes, in one pass over their file. Each equals that of
- * {@link buildTimeIndex}, and it rejects like that.
+ * Builds the indexes of logs whose lines have different prefixes, in one pass over their file. Rejects like
+ * {@link buildTimeIndex}.
  */
 export async function buildTimeIndexes(
   source: ByteSource,
@@ -75,16 +75,26 @@ export async function buildTimeIndexes(
   control: TaskControl = {},
 ): Promise<TimeIndex[]> {
   const logs = dialects.map((dialect) => ({
-    prefix: dialect.prefix,
+    // A server and its JVM may have the same prefix.
+    prefix: dialects.some((other) => other !== dialect && other.prefix === dialect.prefix)
+      ? undefined
+      : dialect.prefix,
     finder: dialect.headerFinder(),
     builder: new TimeIndexBuilder(),
   }));
   for (const { builder } of logs) builder.begin(0, 0);
-  let line = 0;
+  let [line, nextBlock, last] = [0, 0, 0];
+  const ownerAt = (bytes: Uint8Array, start: number): (typeof logs)[number] | undefined => {
+    for (let tries = 0; tries < logs.length; tries++, last = (last + 1) % logs.length)
+      if (logs[last]?.prefix?.isAt(bytes, start)) return logs[last];
+    return undefined;
+  };
   const visit: LineVisitor = (bytes, start, end, offset) => {
-    for (const { prefix, finder, builder } of logs)
-      if (offset >= builder.nextBlock + MAX_GAP_BYTES || prefix?.isAt(bytes, start) !== false)
-        builder.addLine(finder, bytes, start, end, offset, line);
+    // A log without lines here may have to begin a block, but only at a multiple of the block size.
+    const owner = offset < nextBlock ? ownerAt(bytes, start) : undefined;
+    if (owner) owner.builder.addLine(owner.finder, bytes, start, end, offset, line);
+    else for (const { finder, builder } of logs) builder.addLine(finder, bytes, start, end, offset, line);
+    nextBlock = (Math.floor(offset / BLOCK_BYTES) + 1) * BLOCK_BYTES;
     line++;
   };
   await eachLine(source, visit, control);
