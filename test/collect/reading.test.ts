@@ -36,7 +36,7 @@ async function namesIn(files: Record<string, Buffer>): Promise<string[]> {
 describe('reading a collection', () => {
   it('takes all its folders for one host', async () => {
     const files = {
-      'a.tar.gz': await archive('birch', { ...FOLLOWER, ...GC_LOG }),
+      'a.tar.gz': await archive('birch', { ...FOLLOWER, ...GC_LOG }, `${IN_SHANGHAI}other-folder: /srv\n`),
       'b.tar.gz': await archive('cedar', LEADER),
     };
     assert.match(await answer(files, 'incidents'), /Server 4 paused for 15\.7 s \(Full GC\)/);

@@ -124,6 +124,18 @@ export const checks = {
     assert.equal(found, 'kept=yes\n');
   },
 
+  async 'unconnected-client'(operator, ensemble) {
+    const server = ensemble.server(2);
+    await server.runOrThrow(
+      'mkdir /srv/app && echo a row >/srv/app/orders-1.csv && echo a line >/srv/app/orders-1.log',
+    );
+    await server.runOrThrow('(sleep 120 | zkCli.sh -server localhost:9) &>/srv/app/orders.log &');
+    await waitUntil('the client fails', () => server.read('/srv/app/orders.log').includes('refused'));
+    await operator.output('log-lens collect zk2 --sudo --output client');
+    const members = await operator.output('tar -tzf client/zk2.tar.gz');
+    assert.deepEqual(members.match(/orders.*/g), ['orders.log', 'orders-1.log']);
+  },
+
   async data(operator, ensemble) {
     await new Workload().createMarkers(await ensemble.leader(), 5);
     await operator.output('log-lens collect zk1 zk2 --sudo --data --output data');
@@ -158,6 +170,19 @@ export const checks = {
     await operator.output('mkdir full && mount -t tmpfs -o size=1m lab full');
     assert.match(await operator.output(`${line} full`, 2), /local disk is full/);
     for (const folder of ['cancelled', 'cut', 'full']) assert.deepEqual(operator.list(folder), []);
+  },
+
+  async 'emptied-log'(operator, ensemble) {
+    await ensemble.server(1).runOrThrow('head -c 100000000 /dev/urandom >/srv/large.log');
+    const out = await operator.output(
+      'log-lens collect zk1 --sudo --add /srv/large.log --output emptied',
+      0,
+      async () => {
+        await waitForTransfer(operator, 'emptied');
+        await ensemble.server(1).runOrThrow('truncate -s 0 /srv/large.log');
+      },
+    );
+    assert.match(out, /Reading failed for \/srv\/large\.log/);
   },
 
   async stopped(operator, ensemble) {

@@ -31,7 +31,8 @@ export class Operator {
       `UserKnownHostsFile ${at('known')}\nGlobalKnownHostsFile none\n`,
     ];
     writeFileSync(at('config'), config.join('\n'));
-    const wrap = (name, command) => writeFileSync(at(name), `#!/bin/sh\nexec ${command} "$@"\n`, { mode: 0o755 });
+    const wrap = (name, command) =>
+      writeFileSync(at(name), `#!/bin/sh\nexec ${command} "$@"\n`, { mode: 0o755 });
     for (const name of ['ssh', 'scp']) wrap(name, `${findOnPath(name)} -F '${at('config')}'`);
     wrap('log-lens', `'${process.execPath}' '${CLI}'`);
     for (const host of hosts) {
@@ -56,14 +57,15 @@ export class Operator {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     let out = '';
-    for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (out += text));
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding('utf8').on('data', (text) => (out += text));
     const [[code]] = await Promise.all([once(child, 'close'), meanwhile?.(child)]);
     writeFileSync(join(this.results, 'transcript.txt'), `$ ${line}\n${out.slice(0, 6000)}\n`, { flag: 'a' });
     return { code, out };
   }
 
   /** Like `run`, but returns the output, and throws on another exit code. @returns {Promise<string>} */
-  async output(line, expectedCode = 0, meanwhile = undefined) {
+  async output(line, expectedCode = 0, meanwhile) {
     const { code, out } = await this.run(line, meanwhile);
     if (code !== expectedCode) throw new Error(`\`${line}\` ended with ${code}: ${out}`);
     return out;

@@ -147,8 +147,8 @@ add_log() {
   [ -n "$1" ] && can_read "${1%/*}/" || return
   add_file "$1"
   stem=$(printf '%s\n' "${1##*/}" | sed 's/\.log.*//; s/[._-]*%.*//')
-  add_each "$(list_recent "${1%/*}/" -maxdepth 1 \
-    \( -name "$stem.log[._-]*" -o -name "${stem}[._-][0-9]*" -o -name "${stem}[._-]pid[0-9]*" \))"
+  add_each "$(list_recent "${1%/*}/" -maxdepth 1 \( -name "$stem.log[._-]*" -o -name "${1##*/}[._-][0-9]*" \
+    -o -name "${stem}[._-][0-9]*.log*" -o -name "${stem}[._-]pid[0-9]*" \))"
 }
 
 # Adds the server's last logs at any age, and other recent logs unless the whole host shares the folder.

@@ -1,5 +1,5 @@
 // Applies each `collected.txt` to the files beside and below it.
-import { basename, dirname, join, sep } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { t } from '@vscode/l10n';
 import { ownerOf } from '../files/archives/bundleName.ts';
 import { foldersFrom } from '../files/genericFolder.ts';
@@ -66,7 +66,7 @@ export const isCollectedFromServer = ({
   path = '',
   collection,
 }: Pick<LogFile, 'path' | 'collection'>): boolean =>
-  collection?.otherFolders.every((other) => !path.startsWith(join(collection.folder, other, sep))) ?? false;
+  collection?.otherFolders.every((other) => dirname(path) !== join(collection.folder, other)) ?? false;
 
 const zonesOf = cached(({ zone = '', serverZone, date = '' }: Collection) => {
   const [at, named] = [Date.parse(date), canonicalZone(zone)];
