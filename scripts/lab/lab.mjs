@@ -98,7 +98,8 @@ if (values.chaos) {
 } else if (values.collect) {
   if (positionals.some((name) => !Object.hasOwn(checks, name)))
     exitWithUsageError(`The checks are ${Object.keys(checks).join(', ')}.`);
-  if (process.getuid?.() !== 0) exitWithUsageError('--collect needs root, because its hosts have several users.');
+  if (process.getuid?.() !== 0)
+    exitWithUsageError('--collect needs root, because its hosts have several users.');
   if (positionals.length === 0) positionals.push(...Object.keys(checks));
 } else {
   const unknown = positionals.find((name) => !faultNamed(name));
@@ -151,7 +152,11 @@ const plan = {
   folder,
   keepFolder: values.keep && resolve(values.keep),
 };
-const runner = values.chaos ? 'chaos/runSeeds.mjs' : values.collect ? 'collect/runChecks.mjs' : 'runFaults.mjs';
+const runner = values.chaos
+  ? 'chaos/runSeeds.mjs'
+  : values.collect
+    ? 'collect/runChecks.mjs'
+    : 'runFaults.mjs';
 const script = fileURLToPath(new URL(runner, import.meta.url));
 const child = spawn('unshare', [...unshareFlags(), process.execPath, script, JSON.stringify(plan)], {
   stdio: 'inherit',

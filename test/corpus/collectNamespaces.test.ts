@@ -6,7 +6,8 @@ import { runCli } from '../support/terminal.ts';
 import { dataPath } from './dataFolder.ts';
 
 const at = (path: string): string => dataPath(`cases/kubernetes/${path}`);
-const read = (path: string): string | undefined => (existsSync(at(path)) ? readFileSync(at(path), 'utf8') : undefined);
+const read = (path: string): string | undefined =>
+  existsSync(at(path)) ? readFileSync(at(path), 'utf8') : undefined;
 
 /** Adds the kubelet's timestamps, which dumps lack. A line without a time gets that of the line before. */
 function withTimestamps(log: string): string {
@@ -27,7 +28,11 @@ function replay(story: string, name: string): Namespace {
     events: itemsOf('events'),
     vanished: pods.find(({ metadata }) => metadata.name.startsWith('admin-ui'))?.metadata.name,
     logOf(pod, query) {
-      const log = read(query.has('previous') ? `${story}-kubectl/${pod}-previous.log` : `${story}-dump/${name}/${pod}/logs.txt`);
+      const log = read(
+        query.has('previous')
+          ? `${story}-kubectl/${pod}-previous.log`
+          : `${story}-dump/${name}/${pod}/logs.txt`,
+      );
       return log && withTimestamps(log.replace(/^==== .*\n/gm, ''));
     },
   };
@@ -35,7 +40,10 @@ function replay(story: string, name: string): Namespace {
 
 async function causesIn(folder: string): Promise<string[]> {
   const { out } = await runCli(['incidents', folder, '--json']);
-  const { incidents, problems } = JSON.parse(out) as Record<'incidents' | 'problems', { cause: { id: string } }[]>;
+  const { incidents, problems } = JSON.parse(out) as Record<
+    'incidents' | 'problems',
+    { cause: { id: string } }[]
+  >;
   return [...incidents, ...problems].map(({ cause }) => cause.id);
 }
 

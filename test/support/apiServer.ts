@@ -14,7 +14,8 @@ const INSTALL_FOLDER = join(import.meta.dirname, '../../.vscode-test/kubectl');
 export function needsKubectl(): { readonly skip: string | false } {
   const isInstalled = (): boolean => existsSync(join(INSTALL_FOLDER, 'bin/kubectl'));
   const packages = ['--channel', 'conda-forge', 'kubernetes-client'];
-  if (!isInstalled()) spawnSync('micromamba', ['create', '--yes', '--quiet', '--prefix', INSTALL_FOLDER, ...packages]);
+  if (!isInstalled())
+    spawnSync('micromamba', ['create', '--yes', '--quiet', '--prefix', INSTALL_FOLDER, ...packages]);
   return { skip: !isInstalled() && 'needs micromamba, which installs kubectl' };
 }
 
@@ -35,7 +36,12 @@ const DISCOVERY: Readonly<Record<string, object>> = {
   '/api/v1': {
     kind: 'APIResourceList',
     groupVersion: 'v1',
-    resources: ['Pod', 'Event'].map((kind) => ({ kind, name: `${kind.toLowerCase()}s`, namespaced: true, verbs: ['get', 'list'] })),
+    resources: ['Pod', 'Event'].map((kind) => ({
+      kind,
+      name: `${kind.toLowerCase()}s`,
+      namespaced: true,
+      verbs: ['get', 'list'],
+    })),
   },
 };
 
@@ -68,19 +74,27 @@ export async function collectFrom(
   const server = createServer(({ method, url = '' }, response) => {
     requests.push(`${method} ${url}`);
     const [code, body] = answer(cluster, new URL(url, 'http://localhost'));
-    response.writeHead(code, { 'content-type': typeof body === 'string' ? 'text/plain' : 'application/json' });
+    response.writeHead(code, {
+      'content-type': typeof body === 'string' ? 'text/plain' : 'application/json',
+    });
     response.end(typeof body === 'string' ? body : JSON.stringify({ apiVersion: 'v1', ...body }));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const config = {
-    clusters: [{ name: 'replay', cluster: { server: `http://127.0.0.1:${(server.address() as AddressInfo).port}` } }],
+    clusters: [
+      { name: 'replay', cluster: { server: `http://127.0.0.1:${(server.address() as AddressInfo).port}` } },
+    ],
     contexts: [{ name: 'replay', context: { cluster: 'replay' } }],
     'current-context': 'replay',
   };
   const folder = new LogFolder({ config: JSON.stringify(config) });
   const env = { PATH: join(INSTALL_FOLDER, 'bin'), KUBECONFIG: folder.at('config'), HOME: folder.path };
   try {
-    return { folder, requests, ...(await runCli(['collect', ...args, '--output', 'out'], { cwd: folder.path, env })) };
+    return {
+      folder,
+      requests,
+      ...(await runCli(['collect', ...args, '--output', 'out'], { cwd: folder.path, env })),
+    };
   } finally {
     server.close();
   }
