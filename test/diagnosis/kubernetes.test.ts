@@ -88,6 +88,9 @@ const rollsOut = (time: string): object[] => [
   event(time, 'StatefulSet/zk', 'SuccessfulCreate', 'create Pod zk-0 in StatefulSet zk successful'),
 ];
 
+const established = (time: string): string =>
+  `2026-03-02 ${time},000 INFO org.apache.zookeeper.ClientCnxn: Session establishment complete on server zk/10.0.0.9:2181, sessionid = 0x100000a00000001, negotiated timeout = 30000\n`;
+
 const OOM = oomKilledPod('zk-0');
 const DUMP = [
   '{\n    "kind": "NodeList",\n    "apiVersion": "v1",\n    "items": []\n}\n',
@@ -136,6 +139,26 @@ describe("a container's last state", () => {
     }
   });
 
+  it('explains the lost session of a client', async () => {
+    const files = {
+      ...pods(),
+      'zk-2.log': serverLog(
+        3,
+        startsInPod(3, '10:00:00'),
+        leads('10:00:02'),
+        '10:01:30 INFO ZooKeeperServer: Expiring session 0x100000a00000001, timeout of 30000ms exceeded',
+        runs('10:05:00'),
+      ),
+      'shop-0/exporter.log': established('10:00:10'),
+      'pods.json': json(oomKilledPod('shop-0', 'prod', 'exporter')),
+    };
+    await checkDiagnosis('client-ended/not-closed', files, {
+      certainty: 'likely',
+      words: /OOM killer.*Kubernetes reported/,
+      evidence: /OOMKilled/,
+    });
+  });
+
   it('does not count for another pod, namespace or container', async () => {
     for (const pod of [
       oomKilledPod('zk-0-backup'),
@@ -162,6 +185,25 @@ describe("Kubernetes' events", () => {
         evidence: /Preempted/,
       },
     );
+  });
+
+  it('blame a probe for a restart between its first and last kill, if it had more', async () => {
+    const kill = {
+      ...event(
+        '09:50:00',
+        'Pod/zk-0',
+        'Killing',
+        'Container zookeeper failed liveness probe, will be restarted',
+      ),
+      lastTimestamp: utc('10:06:00'),
+    };
+    const causeWith = async (count: number): Promise<string> => {
+      const { cause } =
+        (await diagnose({ ...RESTARTED, 'events.json': json({ ...kill, count }) })).incidents[0] ?? {};
+      return `${cause?.id} ${cause?.certainty}`;
+    };
+    assert.equal(await causeWith(3), 'probes/liveness likely');
+    assert.equal(await causeWith(2), 'ended/unclear proven');
   });
 
   it('say why a pod waited, unless it started soon', async () => {
@@ -246,8 +288,6 @@ describe('pods that replaced others', () => {
   });
 
   it("explain a client's loss before their logs begin", async () => {
-    const established = (time: string): string =>
-      `2026-03-02 ${time},000 INFO org.apache.zookeeper.ClientCnxn: Session establishment complete on server zk/10.0.0.9:2181, sessionid = 0x100000a00000001, negotiated timeout = 40000\n`;
     const log = `${established('09:50:00')}2026-03-02 09:59:41,000 INFO org.apache.zookeeper.ClientCnxn: Unable to read additional data from server sessionid 0x100000a00000001, likely server has closed socket, closing socket connection and attempting reconnect\n${established('10:00:04')}`;
     const files = { ...pods(), 'shop/app.log': log };
     await checkDiagnosis(

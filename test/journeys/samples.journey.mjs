@@ -51,6 +51,15 @@ async function openFromExtensionPage(workbench) {
   );
   await workbench.screenshot('sample-kafka');
   await workbench.runCommand('Open a Sample…');
+  await workbench.choosePickItem('Kubernetes');
+  await assertFullWidth(workbench, 'app.log');
+  await eventually(
+    () => workbench.tree('Incidents'),
+    (rows) => rows.some(({ label }) => label.includes('OOMKilled')),
+    "the pod's finding",
+  );
+  await workbench.screenshot('sample-kubernetes');
+  await workbench.runCommand('Open a Sample…');
   await workbench.choosePickItem('ZooKeeper');
   await assertFullWidth(workbench, 'zookeeper.log');
   await waitForIncidents(workbench, 2);

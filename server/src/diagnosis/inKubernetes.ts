@@ -48,6 +48,8 @@ const coresOf = (limit: string): number => parseFloat(limit) / (limit.endsWith('
 function withCpuDoubt(outage: DiagnosedOutage, ends: readonly Server[], cluster: Cluster): DiagnosedOutage {
   const { cause } = outage;
   if (cause.certainty !== 'likely' || ![networkTimeout.id, leaderCutOff.id].includes(cause.id)) return outage;
+  // Votes that passed show both sides running.
+  if (ends[1] && leaderLinkOf(outage, cluster).lost?.category !== 'leader-silence') return outage;
   const [tightest] = ends
     .flatMap((server) => {
       const pod = podOf(server, cluster);

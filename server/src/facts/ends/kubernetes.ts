@@ -125,7 +125,15 @@ function endsOfContainer(
       until,
     };
   });
-  return [...ofStates, ...ofKills];
+  // An event keeps only its first and last time.
+  const inBetween = kills.flatMap((first): EndReport | [] => {
+    const last = kills.findLast(({ event }) => event === first.event) ?? first;
+    const repeats = isProbeKill(first) && first.event.count > 2 && last !== first && isDated(first);
+    return repeats
+      ? { ...probeEnd(first, first), until: instant(last.from - offsetMs), isInferred: true }
+      : [];
+  });
+  return [...ofStates, ...ofKills, ...inBetween];
 }
 
 /** Finds what else was reported about a pod as it was stopped, such as its eviction. Failures only follow. */

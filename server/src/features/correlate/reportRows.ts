@@ -29,6 +29,8 @@ import { lineOfReport } from '../verdict/precedingReports.ts';
 
 /** Other workloads get few rows, however many events they have. */
 const MAX_ROWS = { own: 20, other: 5, open: 2 };
+/** A probe or a start that has failed this often is no longer noise. */
+const MIN_REPEATS = 10;
 const MAX_NAMED = 3;
 const MAX_TEXT_LENGTH = 200;
 
@@ -90,6 +92,8 @@ export async function reportedChanges(
   return { rows: listed.map((group) => rowOf(group, maskerOf(snapshot))), total: own.length + others.length };
 }
 
+const keepsFailing = ({ event }: Report): boolean => event.isWarning && event.count >= MIN_REPEATS;
+
 /**
  * Chooses the reports in a span that are shown without a fold: about the servers, the platform and the pivot's own
  * workload. Reasons and pods that are `shown` get no second row. Rejects with the signal's reason.
@@ -114,11 +118,18 @@ export async function openReportRows(
   const taken = near.filter(({ file, event }) =>
     shown.some((line) => line.uri === file.uri && line.line === event.line),
   );
-  // That a container was stopped or ended says less than any other report about its pod.
+  // That a container fails or has ended says less than any other report about its pod.
   const weightOf = ({ event }: Report): number =>
-    /^(?:Killing|Error)$/.test(event.reason) ? 0 : event.isWarning && !event.isStatus ? 2 : 1;
+    /^(?:Killing|Error|BackOff|Unhealthy)$/.test(event.reason)
+      ? 0
+      : event.isWarning && !event.isStatus
+        ? 2
+        : 1;
   const rows: UnusualRow[] = [];
-  const groups = nearestGroups(near.filter(isNotable), at) as [Report, ...Report[]][];
+  const groups = nearestGroups(
+    near.filter((report) => isNotable(report) || keepsFailing(report)),
+    at,
+  ) as [Report, ...Report[]][];
   for (const group of groups.sort(([a], [b]) => weightOf(b) - weightOf(a))) {
     const [report] = group;
     const repeats = ({ event }: Report): boolean =>
