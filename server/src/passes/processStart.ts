@@ -21,15 +21,24 @@ export interface ProcessBoundary {
 const MAX_LEAD_IN_MS = 15_000;
 /** The classes that launch a server. They stand in for the main thread if the layout names no threads. */
 const LAUNCH_CLASSES = /^(?:ManagedUtil|QuorumPeerConfig|QuorumPeerMain|DatadirCleanupManager)$/;
+/** Begins the lines of Bitnami's start script, which are records if a collector dated them. */
+const SCRIPT_MARK = '==> ';
 
 /**
  * Whether a record without a role change may be part of a lead-in. A new process has only its main thread, and
  * does not know its myid yet. A stack trace or a launcher's output below a record ends the previous process.
  */
-export const mayLeadIn = ({ fields: { thread, myid, class: name }, line, endLine }: LogRecord): boolean =>
+export const mayLeadIn = ({
+  fields: { thread, myid, class: name },
+  line,
+  endLine,
+  message,
+}: LogRecord): boolean =>
   myid === undefined &&
   line === endLine &&
-  (thread === undefined ? LAUNCH_CLASSES.test(String(name)) : thread === 'main');
+  (thread === undefined
+    ? LAUNCH_CLASSES.test(String(name)) || message.startsWith(SCRIPT_MARK)
+    : thread === 'main');
 
 /**
  * Divides the possible lead-in of a start between two processes at its longest silence, in which the JVM

@@ -43,6 +43,9 @@ export function writerNames(answer: Correlation): NameOf {
   };
 }
 
+/** A pod's whole name in the cluster's DNS would fill its row. */
+const POD_DOMAIN = /\.[\w-]{1,63}\.[\w-]{1,63}\.svc\.cluster\.local$/;
+
 const hostOf = ({ name, myid }: MemberAt, answer: Correlation): string =>
   [`myid-${myid}`, `server ${myid}`].includes(name) ? '' : unlessPlaceholder(name, answer);
 
@@ -81,7 +84,7 @@ export function groupByServer(
       (log) => isServerLog(log) && (log.hits.length > 0 || log.landing === 'silent'),
     );
     const main = covering ?? (isOwn ? undefined : (logs.find(isServerLog) ?? logs[0]));
-    const host = member && !name.includes(member.name) ? hostOf(member, answer) : '';
+    const host = member && !name.includes(member.name) ? hostOf(member, answer).replace(POD_DOMAIN, '') : '';
     return { name, host, member, isOwn, main, logs };
   });
 }

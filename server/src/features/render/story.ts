@@ -31,7 +31,7 @@ export function storyOf(finding: StorySubject): StoryRow[] {
   const actions = ('precededBy' in finding && finding.precededBy) || [];
   const traffic = ('traffic' in finding && !finding.trafficGap && finding.traffic) || [];
   const directions = traffic.slice(0, 2).flatMap((direction) => direction.lines);
-  const timeOf = ({ at }: StoryRow): number => at ?? Number.MAX_VALUE;
+  const timeOf = ({ at, line }: StoryRow): number => at ?? (line.age ? line.instant : Number.MAX_VALUE);
   const rows: StoryRow[] = [
     ...actions.flatMap(({ hosts, lines: [line] }) =>
       line ? { ...rowOf(line, finding), role: t('before'), source: formatNameList(hosts, MAX_HOSTS) } : [],

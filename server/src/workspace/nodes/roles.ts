@@ -98,9 +98,6 @@ const MAX_REREAD_MS = 10_000;
 /** A server usually gives up its role this soon after a critical thread died, in ms. */
 const DEAD_THREAD_TO_ROLE_END_MS = 1_000;
 
-/** A server logs its first line within this time of its start script, in ms. */
-const MAX_SCRIPT_MS = 10_000;
-
 const HAS_EPOCH: ReadonlySet<RolePeriod['role']> = new Set(['following', 'leading', 'observing']);
 
 type MutablePeriod = { -readonly [Key in keyof RolePeriod]: RolePeriod[Key] };
@@ -315,9 +312,6 @@ class RoleTracker {
   }
 
   #start(at: Instant, after: Instant | undefined, location: FileLocation): void {
-    // A container's log begins with the lines of its start script, which are not those of an earlier process.
-    const [first, second] = this.periods;
-    if (first?.role === 'unknown' && !second && at - first.from < MAX_SCRIPT_MS) this.periods.pop();
     const current = this.#current;
     const lastRecordAt = after ?? this.#previousEnd;
     if (
