@@ -19,6 +19,8 @@ export interface UnwrappedLine {
   /** Tells the logs in one file apart: `zoo2_1`. Empty if unknown. Stored URIs are made from it. */
   readonly source: string;
   readonly stated?: Stated | undefined;
+  /** Set in a syslog and an export. Each line of another program is then a record, as stored filters expect. */
+  readonly isRecord?: boolean | undefined;
   /** The true time at which the collector received the line, in ms, if it wrote one. */
   readonly collectedAt?: number | undefined;
 }

@@ -44,6 +44,7 @@ export const chainCollectors =
           ? `${outerLine.source} ${unwrapped.source}`
           : outerLine.source || unwrapped.source,
       stated: unwrapped.stated ?? outerLine.stated,
+      isRecord: unwrapped.isRecord ?? outerLine.isRecord,
       collectedAt: unwrapped.collectedAt ?? outerLine.collectedAt,
     };
   };

@@ -22,6 +22,7 @@ export const syslogCollector: LogCollector = (line) => {
     },
     source: `${host} ${tag}`.trim(),
     stated: { host: host.startsWith('localhost') ? undefined : host, program: tag, isHostname: true },
+    isRecord: true,
     collectedAt: time || undefined,
   };
 };

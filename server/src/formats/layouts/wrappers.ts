@@ -64,7 +64,15 @@ function timePrefix(after: string): LogCollector {
   return (line) => {
     const [{ length } = '', time = '', offset] = pattern.exec(line) ?? [];
     const collectedAt = (offset && Date.parse(time)) || undefined;
-    return { text: line.slice(length), columnOf: (index) => length + index, source: '', collectedAt };
+    // A converted export has milliseconds, and a container runtime more digits.
+    const isRecord = after === '' && /\.\d{3}Z?$/.test(time);
+    return {
+      text: line.slice(length),
+      columnOf: (index) => length + index,
+      source: '',
+      collectedAt,
+      isRecord,
+    };
   };
 }
 

@@ -46,14 +46,11 @@ export function wrappedPosition(
     hasFractions: (own ?? base).hasFractions,
     wrapping: { unwrap, own },
     find(line) {
-      const { text, columnOf, collectedAt, stated } = unwrap(line);
+      const { text, columnOf, collectedAt, isRecord } = unwrap(line);
       const date = own?.find(text);
       const isOnOneClock = base === collected || offset !== undefined;
-      // Each line of a syslog is a record, by which users filter.
       if (!date)
-        return isOnOneClock && (stated?.isHostname || !continuesRecord(text))
-          ? collected?.find(line)
-          : undefined;
+        return isOnOneClock && (isRecord || !continuesRecord(text)) ? collected?.find(line) : undefined;
       const at = stampOf(date.stamp, line, collectedAt);
       return Number.isNaN(at)
         ? undefined
