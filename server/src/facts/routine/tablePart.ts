@@ -1,4 +1,4 @@
-import { countInSpans } from '../../files/countInSpans.ts';
+import { countChangesInSpans, countInSpans } from '../../files/countInSpans.ts';
 import { overlaps } from '../../files/recordsInSpans.ts';
 import { warningsWithin } from '../../files/warningsWithin.ts';
 import { countBelow } from '../../log/bisect.ts';
@@ -125,7 +125,7 @@ export const narrowPart = (part: PartBefore, wanted: readonly Span[]): PartBefor
 async function countRun(
   { blocks, spans = [{ from: -Infinity, to: Infinity }] }: LogPart,
   builder: TableBuilder,
-  { select = (record) => record, varyingKind, signal }: Counting,
+  { select = (record) => record, varyingKind, isOnlyChanges, signal }: Counting,
   yielder: Yielder,
 ): Promise<void> {
   const { dated, timeIndex } = (blocks[0] as PartBlock).log;
@@ -142,7 +142,8 @@ async function countRun(
     const counted = select(record, dated);
     if (counted) builder.add(counted);
   };
-  await countInSpans(
+  const count = isOnlyChanges && log.dialect.mayMatter ? countChangesInSpans : countInSpans;
+  await count(
     { log, timeIndex, indexes, stamps },
     {
       add,
@@ -158,6 +159,8 @@ export interface Counting extends TaskControl {
   readonly select?: (record: LogRecord, dated: DatedLog) => LogRecord | undefined;
   /** The kind of message for which `select` is always asked, because the answer depends on its numbers. */
   readonly varyingKind?: string;
+  /** True if unchanged socket samples may be left out. */
+  readonly isOnlyChanges?: boolean;
   /** Gets the errors of reading a log. Without it, they are thrown. */
   readonly onUnreadable?: (error: unknown, dated: DatedLog) => void;
 }

@@ -36,6 +36,8 @@ const MAX_WARNINGS = 5_000;
 /** For the messages before some times: of one log, and of all. */
 const MAX_LOG_BYTES = 6 << 20;
 const MAX_BYTES = 24 << 20;
+/** Only the changes in socket samples are read, so their text counts with this share. */
+const SAMPLES_SHARE = 1 / 16;
 const MAX_LOGS = 100;
 
 /** Counts every record of a log, once. Rejects with an I/O error or the signal's reason. */
@@ -217,13 +219,14 @@ export async function* messagesBefore(
     if (!log) continue;
     // A job that takes minutes to do harm is in another program's log. Server logs are too dense for that window.
     const ownLengthsMs = lengthsMs.filter((ms) => ms <= MINUTE_MS || isFromOtherProgram(dated.log));
-    const near = partBefore([log], ends, ownLengthsMs, Math.min(MAX_LOG_BYTES, bytesLeft));
+    const share = dated.log.dialect.mayMatter ? SAMPLES_SHARE : 1;
+    const near = partBefore([log], ends, ownLengthsMs, Math.min(MAX_LOG_BYTES, bytesLeft) / share);
     if (near.cutMs < Infinity) skipped.add(dated);
     const part =
       near.bytes > 0 && near.lengthMs < near.cutMs
         ? narrowPart(near, wantedUpTo.get(near.lengthMs) ?? [])
         : undefined;
-    bytesLeft -= part?.bytes ?? 0;
+    bytesLeft -= (part?.bytes ?? 0) * share;
     if (part ?? countedTable(dated.log)) planned.push({ log, part });
   }
   for (const ofHost of listsBy(planned, ({ log }) => log.dated.node).values())
@@ -242,7 +245,7 @@ async function timedMessages(
   counting: Counting,
   skipped: Set<DatedLog>,
 ): Promise<TimedMessage[]> {
-  const { tables, cutMs } = await countPart(part ?? { blocks: [] }, counting);
+  const { tables, cutMs } = await countPart(part ?? { blocks: [] }, { ...counting, isOnlyChanges: true });
   if (cutMs < Infinity) skipped.add(log.dated);
   const rare = skipped.has(log.dated) ? rareMessages(log.dated) : [];
   const known = new Set(rare.map(identityOf));
