@@ -100,7 +100,7 @@ export function effectOf(line: string, isScript = false): CommandEffect {
 
 /** Whether a line starts, stops or reloads units. */
 export const controlsUnits = (line: string): boolean =>
-  commandsIn(line, true).some((command) => CONTROLS_UNITS.test(command));
+  /sys|service/i.test(line) && commandsIn(line, true).some((command) => CONTROLS_UNITS.test(command));
 
 /** Whether a line stops or restarts ZooKeeper by its name. */
 export const stopsZooKeeper = (line: string): boolean =>

@@ -70,8 +70,8 @@ export async function pasteText(
   const findings = findingsText(findingBlocks(shown, style), otherNotes(shown), mask);
   const room = MAX_TEXT_LENGTH - findings.length;
   const wanted = withoutFurtherFrames(lines);
-  const rowOf = (at: number, maxLength?: number, count = 1): string =>
-    `  ${visibleText(name)}:${at + 1}  ${count > 1 ? `${count}×  ` : ''}${markedQuote(at < MAX_MASKED_LINES ? (lines[at] ?? '') : maskLine(lines[at]), maxLength)}`;
+  const rowOf = (at: number, maxLength?: number): string =>
+    `  ${visibleText(name)}:${at + 1}  ${markedQuote(at < MAX_MASKED_LINES ? (lines[at] ?? '') : maskLine(lines[at]), maxLength)}`;
   for (const maxLength of wanted.length <= MAX_ROWS ? LINE_LENGTHS : []) {
     const rows = wanted.map((at) => rowOf(at, maxLength)).join('\n');
     if (rows.length <= room)
@@ -81,11 +81,10 @@ export async function pasteText(
   }
 
   const { nearestFirst } = await warningKindsAround(timeInQuestion(shown), snapshot, control, Infinity);
-  const kinds = inDocumentLines(nearestFirst, snapshot);
-  const counts = new Map(kinds.map(({ line, count }) => [line, count]));
-  const chosen = byPriority(lines, wanted, [...counts.keys()]).slice(0, MAX_ROWS);
+  const kinds = inDocumentLines(nearestFirst, snapshot).map(({ line }) => line);
+  const chosen = byPriority(lines, wanted, kinds).slice(0, MAX_ROWS);
   const rows = firstThatFit(
-    chosen.map((at) => ({ at, text: rowOf(at, undefined, counts.get(at)) })),
+    chosen.map((at) => ({ at, text: rowOf(at) })),
     room,
   );
   const heading = t(
