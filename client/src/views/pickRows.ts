@@ -218,9 +218,10 @@ export const pageOf = ({ incident }: Correlation): FindingTarget | undefined =>
     : undefined;
 
 function statementRow(
-  { key, role, icon, text, rest, description, at }: VerdictRow,
+  { key, role, icon, text, rest, description: remark, at }: VerdictRow,
   answer: Correlation,
 ): PickRow {
+  const description = role === 'traffic' && at ? fileAndLine(at.uri, at) : remark;
   const row = {
     ...plainRow(key, `$(${icon})  ${escapeLabel(text)}`),
     ...(rest ? { detail: joined(' · ', rest, description) } : { description: escapeLabel(description) }),
@@ -231,7 +232,7 @@ function statementRow(
   if (role !== 'state' && page && at && isInPivot(at, answer.pivot))
     return { ...row, command: SHOW_PAGE, argument: page };
   const location = at && locationOfLine(at, role === 'action');
-  return { ...row, location, uri: at?.uri ?? '', ...(role === 'cause' && { remark: description }) };
+  return { ...row, location, uri: at?.uri ?? '', ...(role === 'cause' && { remark }) };
 }
 
 /**

@@ -1,7 +1,9 @@
 import { t } from '@vscode/l10n';
-import { type Cluster, periodAt, type Server } from '../../../facts/cluster.ts';
+import { type Cluster, periodAt, type Server, troublesBetween } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { type LeaderLink, leaderLinkOf } from '../../../facts/links/leaderLink.ts';
+import { hostIn } from '../../../facts/links/linkLines.ts';
+import type { LostLink } from '../../../facts/links/traffic/lostLink.ts';
 import {
   clearsNetwork,
   type Direction,
@@ -76,9 +78,26 @@ export async function findMeasuredLink(
     peer: way.from === outage.server ? way.to : way.from,
     way,
     back,
-    bothRan: leaderKeptLeading === true || (lost !== undefined && leaderRan) || bothSent,
+    bothRan:
+      leaderKeptLeading === true ||
+      (lost !== undefined && leaderRan) ||
+      bothSent ||
+      cameBackAtOnce(traffic.link),
     evidence: [directionEvidence(way), troubleEvidence(lost ?? traffic.link.trouble, cluster)],
   };
+}
+
+/** Whether the leader soon timed out on the learner's next connection, for which its host must have been up. */
+function cameBackAtOnce({ servers: { leader }, trouble }: LostLink): boolean {
+  const learnerOf = ({ learnerId, address }: typeof trouble): unknown =>
+    learnerId ?? (address && hostIn(address));
+  const next = { from: shift(trouble.at, leader.timeoutMs), to: shift(trouble.at, 2 * leader.timeoutMs) };
+  return (
+    learnerOf(trouble) !== undefined &&
+    troublesBetween(leader, next).some(
+      (later) => later.category === 'learner-silence' && learnerOf(later) === learnerOf(trouble),
+    )
+  );
 }
 
 /** Whether packets were lost, even if their direction is unknown. */
