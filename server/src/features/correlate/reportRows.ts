@@ -1,4 +1,5 @@
 // What Kubernetes reported, as changes and as open rows of a correlation.
+import { t } from '@vscode/l10n';
 import type { Cluster } from '../../facts/cluster.ts';
 import { podOfLog } from '../../facts/kubernetes/pods.ts';
 import {
@@ -11,7 +12,6 @@ import {
   reportsOf,
   workloadIn,
 } from '../../facts/kubernetes/reports.ts';
-import { formatNameList } from '../../facts/names.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -31,7 +31,7 @@ import { lineOfReport } from '../verdict/precedingReports.ts';
 const MAX_ROWS = { own: 20, other: 5, open: 2 };
 /** A probe or a start that has failed this often is no longer noise. */
 const MIN_REPEATS = 10;
-const MAX_NAMED = 3;
+const MAX_LINES = 3;
 const MAX_TEXT_LENGTH = 200;
 
 async function clustersWithReports(snapshot: Snapshot, control?: TaskControl): Promise<Cluster[]> {
@@ -61,10 +61,11 @@ function rowOf(group: readonly Report[], mask: Masker): HostChange {
   return {
     instant: nearest.at,
     hosts,
-    source: formatNameList(hosts, MAX_NAMED),
+    // The names of pods are long, and would leave no room for the text.
+    source: hosts[1] ? t('{0} and {1} more', objectOf(nearest), hosts.length - 1) : objectOf(nearest),
     text: shortened(mask(eventText(nearest.event)), MAX_TEXT_LENGTH),
     count: [...new Set(group.map(({ event }) => event))].reduce((sum, { count }) => sum + count, 0),
-    lines: ofEach.slice(0, MAX_NAMED).map((report) => lineOfReport(report, mask)),
+    lines: ofEach.slice(0, MAX_LINES).map((report) => lineOfReport(report, mask)),
   };
 }
 
