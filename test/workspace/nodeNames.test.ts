@@ -35,6 +35,16 @@ describe('server names', () => {
     });
   });
 
+  it("are the host's for data in any folder of its var/lib", () => {
+    const logs = ['log/zookeeper/zookeeper.log', 'lib/store/metad/zookeeper/version-2/log.1'].map(
+      (file, at) => ({
+        path: `/c/hci-8/var/${file}`,
+        dialect: { timeBase: 'utc', ...(at === 0 && { catalogue: {} }) } as Dialect,
+      }),
+    );
+    assert.deepEqual([...nodeNames(logs).values()], ['hci-8', 'hci-8']);
+  });
+
   it('are not invented for logs of several servers in one folder', () => {
     checkNames({
       '/c/flat/node2-zookeeper.log': undefined,

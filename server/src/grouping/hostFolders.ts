@@ -28,6 +28,15 @@ export interface PlacedLog {
 export const isNumbered = (name: string): boolean =>
   /^(?:[^.]*(?:\d|-[a-z])(?:$|\.[a-z])|\d+\.\d+\.\d+\.\d+$)/i.test(name);
 
+/**
+ * Returns the root of a host, with a separator, if a path leads to ZooKeeper's data in its `var/lib`. The folders in
+ * between may have any `name`, but a numbered one tells several servers apart.
+ */
+export const hostRootOfData = (path = '', name = ''): string | undefined =>
+  /version-2|myid$/.test(path) && !isNumbered(name)
+    ? /^.*[\\/](?=var[\\/]lib[\\/])/.exec(path)?.[0]
+    : undefined;
+
 /** Counts the folders that hold all logs. */
 export const countCommonFolders = (logs: readonly PlacedLog[]): number =>
   (logs[0]?.folders ?? []).filter(({ path }, at) => logs.every(({ folders }) => folders[at]?.path === path))

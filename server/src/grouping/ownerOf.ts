@@ -1,6 +1,6 @@
 import { only } from '../log/listsBy.ts';
 import { type CollectedFile, type Group, type Reason, valuesOf } from './groups.ts';
-import { isNumbered } from './hostFolders.ts';
+import { hostRootOfData } from './hostFolders.ts';
 import { type ServerLookup, shortHost } from './serverLookup.ts';
 
 /** The server of a file, and why. */
@@ -86,9 +86,7 @@ function* cluesOf(file: CollectedFile, servers: ServerLookup): Generator<Clue> {
   if (jvm?.match) yield [servers.find('file', jvm.match.path), jvm.match.by, jvm.match.value];
   if (file.kind === 'other' && !file.facts.some(({ serverId }) => serverId))
     yield [servers.below(folder), 'folder'];
-  // Data that was collected from the root of a host lies in folders of any name.
-  const root = /^.*[\\/](?=var[\\/]lib[\\/])/.exec(path ?? '')?.[0];
-  if (/version-2|myid$/.test(path ?? '') && !isNumbered(name ?? '')) yield [servers.below(root), 'folder'];
+  yield [servers.below(hostRootOfData(path, name)), 'folder'];
   if (isApart && name !== undefined && !file.isInProgramFolder)
     yield [servers.namedIn(name) ?? name, 'folder'];
 }

@@ -2,6 +2,7 @@ import { basename, dirname } from 'node:path';
 import { ownerOf } from '../../files/archives/bundleName.ts';
 import { isGeneric, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
+import { hostRootOfData } from '../../grouping/hostFolders.ts';
 import { otherProgramsIn } from '../../grouping/hostWords.ts';
 import { cachedByText, cachedByArguments } from '../../log/cached.ts';
 import { isCollectedFromServer } from '../collections.ts';
@@ -65,7 +66,9 @@ function findNames(logs: readonly LocatedLog[]): ReadonlyMap<string, string> {
     if (isShared) continue;
     // Another program's log is named after that program.
     const host = recognition?.format.isGeneric && !folders.get(folder) ? undefined : hostFolders.get(folder);
-    const owner = ownerOf(isOtherJvm ? folder : (host ?? folder));
+    const root = hostRootOfData(path, ownerOf(folder));
+    const ofData = root && serverFolderOf(`${root}data`);
+    const owner = ownerOf(ofData && folders.get(ofData) ? ofData : isOtherJvm ? folder : (host ?? folder));
     if (owner) names.set(path, owner);
   }
   return names;
