@@ -113,7 +113,7 @@ export class OwnLines {
     const distances: number[] = [];
     let text = '';
     let writer: string | undefined;
-    for (let start = from, end = 0, distance = 0; start < bytes.length; start = end + 1, distance++) {
+    for (let start = from, end: number, distance = 0; start < bytes.length; start = end + 1, distance++) {
       end = lineEnd(bytes, start);
       if (this.#finder.isFromOtherLog?.(bytes, start, end)) continue;
       const { text: own, source } = this.#unwrap(bytes.toString('utf8', start, end).trimEnd());
