@@ -1,6 +1,13 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { checkDiagnosis, diagnose, ensemble, type Files, follows } from '../support/diagnosis.ts';
+import {
+  checkDiagnosis,
+  checkNoDiagnosis,
+  diagnose,
+  ensemble,
+  type Files,
+  follows,
+} from '../support/diagnosis.ts';
 
 const TIMEOUT_AT = Date.UTC(2026, 2, 2, 10, 1, 10) / 1000;
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';
@@ -102,6 +109,11 @@ describe('the traffic in tcpmon data', () => {
           fix: /CPU limits.*thread dump/,
         },
       );
+  });
+
+  it('takes a loss neither for a delay nor for a process that does not read', async () => {
+    await checkNoDiagnosis('network/delay', filesWith(retransmits, hearsNothing));
+    await checkNoDiagnosis('frozen/not-reading', filesWith(retransmits, hearsNothing));
   });
 
   it('blames neither if all was acknowledged and read', async () =>

@@ -95,13 +95,14 @@ const CONNECTION_FAILURES: ReadonlySet<CauseCategory> = new Set(['unreachable-po
 /** Whether a claim is the likely effect of a graver finding. A cause such as `CRC check failed` never is. */
 function explains(finding: Claim, claim: Claim): boolean {
   if (gravityOf(finding) <= gravityOf(claim)) return false;
-  // A leader's fault explains the errors of its followers. An outage without a cause explains only what it cites.
+  // A fault or a lost connection explains the errors of peers. Any other outage explains only what it cites.
   if (isUnknownCause(claim))
     return (
       isAboutClient(claim) ||
       mayShareServer(finding, claim) ||
       finding.lines.some((line) => isSameLine(line, claim.lines[0])) ||
-      (!isUnknownCause(finding) && claim.id !== 'unknown/not-joined')
+      ((!isUnknownCause(finding) || finding.id === 'unknown/lost-connection') &&
+        claim.id !== 'unknown/not-joined')
     );
   if (isUnknownCause(finding) || (isStall(finding) && claim.certainty === 'proven')) return false;
   return mayBeEffect(claim) && !isAboutClient(claim) && mayShareServer(finding, claim);

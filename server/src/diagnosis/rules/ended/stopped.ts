@@ -22,6 +22,7 @@ export const stopped: Rule = {
     title: 'The server was stopped',
     evidence:
       'The server logs its shutdown, its GC log ends with the heap summary that a JVM prints on a clean exit, systemd stops its unit, Kubernetes stops its container, or either reports SIGTERM. The reason that Kubernetes gives, such as `Evicted`, is quoted.',
+    lookalike: 'Another stop of the same pod, if the report of Kubernetes has no exact time.',
     fix: 'If the stop was not planned, find out who sent SIGTERM: `journalctl`, or the events of the pod.',
   },
   async whyDown(outage, cluster) {
