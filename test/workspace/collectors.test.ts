@@ -2,6 +2,9 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { allLogs } from '../../server/src/features/merge/allLogs.ts';
 import { notedLines } from '../../server/src/features/notes/notedLines.ts';
+import type { Dialect } from '../../server/src/log/format.ts';
+import { scanLog } from '../../server/src/passes/scanLog.ts';
+import { sessions } from '../../server/src/passes/sessions.ts';
 import { buildTimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import type { Settings } from '../../server/src/workspace/settings.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
@@ -150,13 +153,22 @@ describe('the output of Docker Compose', () => {
     assert.match(text, /ZooKeeper was denied permission.* compose\.log:2 touch: cannot/);
   });
 
-  it('shows a quiet server in the middle of a large file, and indexes each log as it would alone', async () => {
+  it('shows a quiet server in the middle of a large file, and reads each log as it would without its fast paths', async () => {
     const noise = `kafka-1  | ${kafkaLog('10:00:30 Rolled a segment').trimEnd()}\n`.repeat(23_000);
     const { logs, otherLogs } = await snapshotOf({
       'compose.log':
         noise.slice(noise.length / 10) + (collected('Compose', SERVERS).get('compose.log') ?? '') + noise,
     });
     assert.deepEqual([logs.length, otherLogs.length], [3, 1]);
+    for (const log of logs) {
+      const { prefix: _prefix, ...plain } = log.dialect;
+      const passesWith = (dialect: Dialect): Promise<unknown> =>
+        log.read(async (source) => [
+          (await scanLog.read(source, dialect)).table,
+          await sessions.read(source, dialect),
+        ]);
+      assert.deepEqual(await passesWith(log.dialect), await passesWith(plain));
+    }
     for (const log of [...logs, ...otherLogs])
       assert.deepEqual(
         await log.timeIndex(),

@@ -4,6 +4,7 @@ import type { Dialect } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 import { mayBeginRun } from '../log/roleChangeFilter.ts';
 import { findHeaderBefore, stampBefore } from '../reading/records/nearbyHeaders.ts';
+import { rangeOfPrefix } from '../reading/search/prefixRange.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { type CommitSample, NO_COMMITS, sampleCommits } from './commits.ts';
 import { addCounts, joinTables, type ScanTable, rowsOf, tableBefore, type TextCounts } from './scanTable.ts';
@@ -49,11 +50,13 @@ export const scanLog: Pass<ScannedLog> = {
   pack: (scanned): PackedScan => ({ ...scanned, table: packTable(scanned.table) }),
   unpack: (packed) => ({ ...(packed as PackedScan), table: unpackTable((packed as PackedScan).table) }),
   read: async (source, dialect, control = {}, earlier, { share = 1, fullTexts = [], isInBatch } = {}) => {
-    const { size } = source;
+    const isSmall = isReadInFull(source.size, share);
+    const own = dialect.prefix && !isSmall ? await rangeOfPrefix(source, dialect.prefix, control) : undefined;
+    const size = own?.to ?? source.size;
     const { texts, skipped } = splitTexts(dialect.catalogue?.scanTexts() ?? [], fullTexts);
     const resume = earlier?.readTo;
     const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
-    const { byte: from, line } = isGrown ? resume : { byte: 0, line: 0 };
+    const { byte: from, line } = isGrown ? resume : { byte: own?.from ?? 0, line: own?.line ?? 0 };
     const last = Math.max(from, await findHeaderBefore(source, dialect, size));
     const body = await searchMessages(
       source,
@@ -71,7 +74,6 @@ export const scanLog: Pass<ScannedLog> = {
       await truncatedTable(source, dialect, skipped),
     ]);
     const before = isGrown ? earlier : undefined;
-    const isSmall = isReadInFull(size, share);
     const kinds = isSmall ? [] : [...table.keys()];
     const isScanned = (kind: string): boolean =>
       table.get(kind)?.mode === 'unlimited' || dialect.catalogue?.isScanned(kind) === true;

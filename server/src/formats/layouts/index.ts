@@ -14,7 +14,13 @@ import type { Layout } from './layout.ts';
 import { firstMatching, learnCollector } from './learnCollector.ts';
 import { learnLayout } from './learnLayout.ts';
 import { dateStart, jsonStart, LEVEL, loggerTextStart } from './loggerTextStart.ts';
-import { offsetBetween, type LineNormaliser, createNormaliser, type UsualLevel } from './normalise.ts';
+import {
+  DEFAULT_HEADER,
+  offsetBetween,
+  type LineNormaliser,
+  createNormaliser,
+  type UsualLevel,
+} from './normalise.ts';
 import { isSourcePrefix, outerWrapperOf, sourceFilter } from './wrappers.ts';
 
 /** How many header lines are used to learn a layout. */
@@ -119,12 +125,24 @@ function interpret(
       needsWholeLines,
       usualLevel,
     });
+    const hasDefaultLayout =
+      names.length > 0 &&
+      isSourcePrefix(outerWrapperOf(lines)) &&
+      !needsWholeLines &&
+      headers.every(({ text }) => DEFAULT_HEADER.test(text));
     const from = unwrapped.findIndex((line) => line === headers[0]);
     const sourceLines = lines
       .filter((_, line) => line >= from && unwrapped[line]?.source === sourceId)
       .slice(0, MAX_TEXTS);
     const texts = sourceLines.map((line) => normaliser.normalise(line).text);
-    return [{ name: names[index] ?? '', normaliser, texts, isOwn: sourceFilter(collector, sourceId, lines) }];
+    return [
+      {
+        name: names[index] ?? '',
+        normaliser: { ...normaliser, hasDefaultLayout },
+        texts,
+        isOwn: sourceFilter(collector, sourceId, lines),
+      },
+    ];
   });
   return { sources, collector: sourceIds.some(Boolean) ? collector : undefined };
 }

@@ -30,6 +30,8 @@ export interface LineNormaliser {
   readonly normalise: (line: string) => NormalisedLine;
   /** Absent for a paste, whose lines may have any prefix. */
   readonly unwrap?: LogCollector;
+  /** Whether the lines differ from the default layout only by a prefix that names their source. */
+  readonly hasDefaultLayout?: boolean;
   /** Reads only the timestamp of a line. */
   readonly stampOn: (line: string) => number;
   /** Reads only the level of a header line. */
@@ -42,6 +44,10 @@ export interface LineNormaliser {
   /** Whether the whole line is needed to read its timestamp, as in JSON. */
   readonly needsWholeLines: boolean;
 }
+
+/** A line in ZooKeeper's default layout needs no rewriting. */
+export const DEFAULT_HEADER =
+  /^[\d-]{10}[ T][\d:]{8},\d{3} \[myid:\d{0,19}\] - [A-Z]{4,5} {1,2}\[.{1,200}?@\d{1,5}\] - /;
 
 /** Finds the level at which a class prints a message, for layouts that leave it out. */
 export type UsualLevel = (className: string, message: string) => Level;

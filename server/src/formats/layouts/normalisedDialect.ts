@@ -4,13 +4,10 @@ import type { Dialect, HeaderFinder, Purpose, Section } from '../../log/format.t
 import { NO_STAMP, type Stamp, stamp } from '../../log/instant.ts';
 import { QuickStamps } from '../../log/quickStamps.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { type NormalisedLine, type LineNormaliser, toOriginalColumns } from './normalise.ts';
+import { DEFAULT_HEADER, type NormalisedLine, type LineNormaliser, toOriginalColumns } from './normalise.ts';
 
 /** Everything before the message of a line is within this many bytes. */
 const MAX_HEADER_BYTES = 600;
-/** A line in ZooKeeper's default layout needs no rewriting. */
-const DEFAULT_HEADER =
-  /^[\d-]{10}[ T][\d:]{8},\d{3} \[myid:\d{0,19}\] - [A-Z]{4,5} {1,2}\[.{1,200}?@\d{1,5}\] - /;
 
 /**
  * Adapts `dialect` to another log layout, by first rewriting each line to the layout that it expects.
@@ -18,7 +15,7 @@ const DEFAULT_HEADER =
  */
 export function normalisedDialect(dialect: Dialect, name: string, normaliser: LineNormaliser): Dialect {
   const normalise = (line: string): NormalisedLine => normaliser.normalise(line);
-  const { writtenOffset, unwrap, needsWholeLines } = normaliser;
+  const { writtenOffset, unwrap } = normaliser;
   const base = { ...dialect };
   delete base.headerShape;
   const { sessions, catalogue } = dialect;
@@ -28,8 +25,8 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     ...(writtenOffset === undefined ? {} : { timeBase: 'utc', writtenOffset }),
     ...(unwrap && { unwrap }),
     headerFinder: () =>
-      unwrap && !needsWholeLines
-        ? new QuickStamps(headerFinderOf(normaliser), unwrap)
+      normaliser.hasDefaultLayout
+        ? new QuickStamps(headerFinderOf(normaliser), unwrap, ' [myid:1] - INFO  ['.length)
         : headerFinderOf(normaliser),
     ...(normaliser.needsWholeLines ? {} : { hasUniformHeaders: true }),
     levelAt(bytes, start, end) {

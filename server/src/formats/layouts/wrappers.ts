@@ -119,6 +119,8 @@ const isLogged = (text: string): boolean =>
 
 const formOf = (sample: readonly string[], forms: readonly Form[]): LogCollector | undefined =>
   forms.find(({ unwrap, isOn = (line) => unwrap(line).text !== plainLine(line).text, isAmbiguous }) => {
+    // A folder may have thousands of plain logs, for which a few lines are enough.
+    if (sample.length > 20 && !sample.some((line, at) => at % 7 === 3 && isOn(line))) return false;
     const wrapped = sample.filter(isOn);
     if (wrapped.length === 0 || wrapped.length < MIN_WRAPPED_SHARE * sample.length) return false;
     const logged = isAmbiguous ? wrapped.filter((line) => isLogged(unwrap(line).text)) : wrapped;
