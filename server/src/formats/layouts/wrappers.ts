@@ -159,7 +159,11 @@ export function sourceFilter(collector: LogCollector, source: string, lines: rea
   const outer = outerWrapperOf(lines);
   const example = isSourcePrefix(outer) && source !== '' ? lines.find(isOwn) : undefined;
   if (!example || outer?.(example).source !== source) return isOwn;
-  return Object.assign(isOwn, { prefix: new SourcePrefix(example, outer(example)) });
+  const start = Buffer.from(example.slice(0, outer(example).columnOf(0))).toString();
+  const isQuick = start.endsWith(' ');
+  return Object.assign((line: string) => (isQuick && line.startsWith(start)) || isOwn(line), {
+    prefix: new SourcePrefix(example, outer(example)),
+  });
 }
 
 /** Returns the text that a program printed, judged by one line alone. */

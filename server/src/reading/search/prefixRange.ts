@@ -1,7 +1,8 @@
+import { LF } from '../../log/ascii.ts';
 import type { SourcePrefix } from '../../log/wrapping.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import type { TaskControl } from '../yielder.ts';
-import { findText, type FoundLine } from './findText.ts';
+import { type BufferedBytes, findText, type FoundLine } from './findText.ts';
 
 /** The last line is searched from the end of the file, in steps of this size. */
 const STEP_BYTES = 4 << 20;
@@ -15,15 +16,34 @@ export async function rangeOfPrefix(
   prefix: SourcePrefix,
   { signal }: TaskControl = {},
 ): Promise<{ readonly from: number; readonly to: number; readonly line: number } | undefined> {
-  const mayBeOwn = ({ bytes }: FoundLine): boolean => !bytes || prefix.isAt(bytes, 0) !== false;
-  const ends: { first?: FoundLine | undefined; last?: FoundLine | undefined } = {};
-  await findText(source, [prefix.needle], (lines) => !(ends.first = lines.find(mayBeOwn)), { signal });
-  const noteLast = (lines: readonly FoundLine[]): void => {
-    ends.last = lines.findLast(mayBeOwn) ?? ends.last;
-  };
-  for (let to = source.size; ends.first && !ends.last && to > 0; to -= STEP_BYTES)
-    await findText(source, [prefix.needle], noteLast, { signal }, { from: Math.max(0, to - STEP_BYTES), to });
-  const { first, last } = ends;
-  const to = last?.bytes ? last.offset + last.bytes.length + 1 : source.size;
-  return first && { from: first.offset, to, line: first.line };
+  const range = { from: NaN, to: NaN, line: NaN };
+  const search = (
+    from: number,
+    to: number,
+    onLines: (lines: FoundLine[], around: BufferedBytes) => unknown,
+  ): Promise<unknown> =>
+    findText(
+      source,
+      [prefix.needle],
+      (lines, around) =>
+        onLines(
+          lines.filter(({ offset }) => prefix.isAt(around.bytes, offset - around.offset) !== false),
+          around,
+        ),
+      { signal },
+      { from, to, omitsBytes: true },
+    );
+  await search(0, source.size, ([first]) => {
+    if (first) [range.from, range.line] = [first.offset, first.line];
+    return !first;
+  });
+  if (Number.isNaN(range.from)) return undefined;
+  for (let to = source.size; Number.isNaN(range.to) && to > 0; to -= STEP_BYTES)
+    await search(Math.max(0, to - STEP_BYTES), to, (lines, { bytes, offset }) => {
+      const match = lines.at(-1)?.matchOffsets[0];
+      if (match === undefined) return;
+      const end = bytes.indexOf(LF, match - offset);
+      range.to = end < 0 ? source.size : offset + end + 1;
+    });
+  return { ...range, to: range.to || source.size };
 }
