@@ -86,7 +86,6 @@ describe('the sample incident in Chinese', () => {
       text.replace(/(?<=处理建议 {2}).*网络.*(?:\n {10}.*)*/, '…'),
       `2023-10-25 14:42:17.247 +08:00 前后，8 · 10.20.0.141 · looking · zk-8-node-141/zookeeper.log:373（向前 10 s：tickTime 2000 × syncLimit 5；因 …:42652 → …:2888 上的 TCP 重传扩大到 10.2 s）
   时区 +08:00（取自同目录的 JVM GC 日志 gc.log.0.current）
-  10.20.0.141:42652 → 10.20.0.143:2888 从 10.2 s 前开始重传
   Exception when following the leader · java.net.SocketTimeoutException: Read timed out
 
 发生了什么
@@ -94,9 +93,11 @@ describe('the sample incident in Chinese', () => {
   影响  它在 ~13 s 后重新加入。
   此时前后掉线：服务器 8。leader 是服务器 9。
 
+流量
+  服务器 9 → 服务器 8：丢失，5 次 TCP 重传后仍未收到  (zk-9-node-143/tcpmon-export.txt:7404)
+  服务器 8 → 服务器 9：丢失，5 次 TCP 重传后仍未收到  (zk-8-node-141/metrics.txt:3156)
+
 按时间顺序
-  −9.247 s  服务器 8  RetransTotal 2 · 10.20.0.141:42652 (服务器 8) → 10.20.0.143:2888 (服务器 9) (java)  (服务器 8 与服务器 9 之间的首次 TCP 重传 · 已解码 · zk-8-node-141/metrics.txt:3156)
-  −0.247 s  服务器 8  RetransTotal 6 · 10.20.0.141:42652 (服务器 8) → 10.20.0.143:2888 (服务器 9) (java)  (服务器 8 与服务器 9 之间的最后一次 TCP 重传 · 已解码 · zk-8-node-141/metrics.txt:3642)
   +0.016 s  服务器 9  Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out  (服务器 9（leader）等待服务器 8 超时 · zk-9-node-143/zookeeper.log:559)
   +3.029 s  服务器 8  FOLLOWING  (服务器 8 重新加入 · zk-8-node-141/zookeeper.log:429)
   … 另有 1 行 (--all 可列出全部)
