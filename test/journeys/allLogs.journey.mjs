@@ -175,7 +175,7 @@ async function investigate(workbench) {
   await page.locator('.monaco-hover a', { hasText: 'zk-1/messages:8' }).click();
   await waitForTab(workbench, 'messages');
   await waitForMarks(workbench, 1);
-  await workbench.runCommand('Show in Timeline');
+  await workbench.runFromContextMenu('Show in Timeline');
   const timeline = workbench.webview();
   const lane = timeline.getByRole('button', { name: /fwreload/ });
   await lane.waitFor();

@@ -49,7 +49,7 @@ async function showsPlainText(open, folder) {
   await workbench.tree('Incidents');
   await assertNothingInjected('incidents');
 
-  await workbench.runCommand('Show Summary');
+  await workbench.clickTreeRow('Incidents', 'Summary');
   await workbench.webview().getByRole('heading', { name: 'Summary' }).waitFor();
   assert.deepEqual(
     await workbench

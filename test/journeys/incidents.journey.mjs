@@ -110,7 +110,7 @@ export default async (open) => {
   await workbench.press('Escape');
 
   // A counted row opens its lines.
-  await workbench.runCommand('Show Summary');
+  await workbench.clickTreeRow('Incidents', 'Summary');
   await workbench.webview().getByRole('link', { name: 'Link to a follower timed out' }).click();
   await eventually(workbench.activeTab, (tab) => tab?.name === 'All Logs', 'All Logs');
   await eventually(

@@ -76,7 +76,7 @@ export default async (open) => {
   // Jump from a log line to its time on the timeline.
   await workbench.openFile('incident/zk-9-node-143/zookeeper.log');
   await workbench.goToLine(228);
-  await workbench.runCommand('Show in Timeline');
+  await workbench.runFromContextMenu('Show in Timeline');
   await eventually(
     statusText,
     (text) => text.startsWith('14:17:48.213 · Server 9, leader'),

@@ -32,7 +32,7 @@ async function findRoot(workbench) {
     (rows) => rows.some(({ label }) => label === 'Unusual'),
     'the row Unusual',
   );
-  await workbench.runCommand('Show Summary');
+  await workbench.clickTreeRow('Incidents', 'Summary');
   const webview = workbench.webview();
   await webview.getByRole('heading', { name: 'Summary' }).waitFor();
   const root = webview.getByRole('link', { name: ROOT });

@@ -91,6 +91,22 @@ export function workbenchParts(page, input) {
     /** @param {string} label */
     chooseContextMenuItem: (label) => menuLabels.filter({ hasText: label }).first().click(),
 
+    /** @param {string} label an item of the context menu at the cursor */
+    async runFromContextMenu(label) {
+      const item = menuLabels.filter({ hasText: label }).first();
+      await page.keyboard.press('Shift+F10');
+      await item.waitFor();
+      // A menu ignores clicks just after it has opened.
+      await eventually(
+        async () => {
+          await item.click({ timeout: 2_000 }).catch(() => undefined);
+          return item.count();
+        },
+        (count) => count === 0,
+        'the menu to close',
+      );
+    },
+
     /** @returns {Promise<string>} the items of the status bar, separated by | */
     async statusBarText() {
       const texts = await page.locator('.statusbar-item:visible').allInnerTexts();

@@ -34,9 +34,9 @@ export class Follow implements vscode.Disposable {
   constructor(server: ServerProcess, allLogs: AllLogs) {
     this.#allLogs = allLogs;
     this.#server = server;
-    this.#item.name = t('Follow in Other Logs');
+    this.#item.name = t('Scroll Logs Together');
     this.#item.command = TOGGLE_FOLLOW;
-    this.#item.text = `$(sync) ${t('Following')}`;
+    this.#item.text = `$(sync) ${t('Scrolling together')}`;
     this.#item.tooltip = t('The other visible logs scroll to the time at the cursor. Click to stop.');
     this.#listeners = vscode.Disposable.from(
       vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => {

@@ -2,7 +2,7 @@ import * as assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { activeLine, knownEvent, logUri, openLog, until } from './incident';
 
-describe('Follow in Other Logs', function () {
+describe('Scroll Logs Together', function () {
   this.timeout(120_000);
   const timeout = knownEvent('first.readTimedOut');
 
