@@ -1,4 +1,5 @@
 import { parseArgs } from 'node:util';
+import type { ContextSize } from '../features/merge/context.ts';
 import { FILTER_LEVELS, type LogFilter, parseLevel, type TextPattern } from '../protocol/merged.ts';
 import { canonicalZone } from '../log/zone.ts';
 import { TRANSLATED, useLanguage } from '../language.ts';
@@ -35,6 +36,7 @@ export interface Arguments {
   readonly timings: boolean;
   /** The filter options of `merge`. Absent if none was given. */
   readonly filter?: LogFilter;
+  readonly context?: ContextSize;
   readonly settings: Settings;
 }
 
@@ -63,6 +65,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
     usesCache: values['no-cache'] !== true,
     timings: values.timings ?? false,
     ...parseFilter(values),
+    ...parseContext(values),
     settings: {
       ...DEFAULT_SETTINGS,
       zones: (values.zone ?? []).map(parseZoneOption),
@@ -92,6 +95,9 @@ function parseOptions(argv: readonly string[]): {
     server?: string[];
     grep?: string[];
     hide?: string[];
+    context?: string;
+    'before-context'?: string;
+    'after-context'?: string;
     path?: string;
     list?: boolean;
     json?: boolean;
@@ -125,6 +131,9 @@ function parseOptions(argv: readonly string[]): {
         server: { type: 'string', multiple: true },
         grep: { type: 'string', multiple: true },
         hide: { type: 'string', multiple: true },
+        context: { type: 'string', short: 'C' },
+        'before-context': { type: 'string', short: 'B' },
+        'after-context': { type: 'string', short: 'A' },
         path: { type: 'string' },
         list: { type: 'boolean' },
         json: { type: 'boolean' },
@@ -137,7 +146,7 @@ function parseOptions(argv: readonly string[]): {
       },
     });
   } catch (error) {
-    const [problem = ''] = (error instanceof Error ? error.message : String(error)).split('. ');
+    const [problem = ''] = (error instanceof Error ? error.message : String(error)).split(/\.\s/);
     throw new UsageError(`${problem} (see --help)`);
   }
 }
@@ -170,6 +179,17 @@ function parseFilter(values: ReturnType<typeof parseOptions>['values']): Pick<Ar
   if (!level) throw new UsageError(`--level ${values.level}: use ${FILTER_LEVELS.join(', ').toLowerCase()}`);
   const toPattern = (text: string): TextPattern => ({ text, isRegExp: true });
   return { filter: { hidesRoutine, level, servers, grep: grep.map(toPattern), hide: hide.map(toPattern) } };
+}
+
+function parseContext(values: ReturnType<typeof parseOptions>['values']): Pick<Arguments, 'context'> {
+  const { context, 'before-context': before = context, 'after-context': after = context } = values;
+  for (const [option, text = '0'] of [
+    ['-C', context],
+    ['-B', before],
+    ['-A', after],
+  ])
+    if (!/^\d{1,9}$/.test(text)) throw new UsageError(`${option} ${text}: expected a number of records`);
+  return (before ?? after) ? { context: { before: Number(before ?? 0), after: Number(after ?? 0) } } : {};
 }
 
 function parseIncidentNumber(text: string): number {

@@ -96,6 +96,13 @@ export const OPTIONS: readonly (readonly [
   ['--level warn', ['merge'], 'keep this level and above'],
   ['--server 8', ['merge'], 'keep the logs of this server or host; can be repeated'],
   ['--grep PATTERN', ['merge'], 'keep records that match this regular expression; can be repeated'],
+  [
+    '-C, --context N',
+    ['merge'],
+    'with --grep: also print N records before and after each match, from all logs',
+  ],
+  ['-B, --before-context N', ['merge'], 'the same, only before'],
+  ['-A, --after-context N', ['merge'], 'the same, only after'],
   ['--hide PATTERN', ['merge'], 'hide records that match this regular expression; can be repeated'],
   ['--path ZNODE', ['znodes'], 'count and compare only this subtree'],
   ['--list', ['znodes'], 'print every znode of one copy, with its data size and its session'],

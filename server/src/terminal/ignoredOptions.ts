@@ -12,7 +12,7 @@ export function warnAboutIgnored(
   format?: Arguments['format'],
 ): void {
   const end = argv.includes('--') ? argv.indexOf('--') : argv.length;
-  const given = new Set(argv.slice(0, end).map((argument) => argument.replace(/=.*/s, '')));
+  const given = new Set(argv.slice(0, end).map((argument) => argument.replace(/=.*|(?<=^-[A-Z]).*/s, '')));
   const hasFormat =
     command === 'records'
       ? format === 'json'
@@ -26,4 +26,6 @@ export function warnAboutIgnored(
 }
 
 const commandsWith = (option: string): Command[] =>
-  OPTIONS.flatMap(([form, commands]) => (form.split(' ')[0] === option ? commands : []));
+  OPTIONS.flatMap(([form, commands]) =>
+    option.startsWith('-') && form.split(/,? /).includes(option) ? commands : [],
+  );

@@ -1,9 +1,10 @@
 import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../correlation/pivot.ts';
 import type { RecordSource } from '../features/logs/records.ts';
+import { type RecordInContext, withContext } from '../features/merge/context.ts';
 import { type FoldedRecord, foldFloods } from '../features/merge/floods.ts';
 import { mergedRecords } from '../features/merge/mergedRecords.ts';
-import { withFilter } from '../features/merge/recordFilter.ts';
+import { type RecordFilter, withFilter } from '../features/merge/recordFilter.ts';
 import { namesException, withoutPrefixes } from '../features/merge/rowText.ts';
 import { hasDates, type MergeSource, originalLogs, toMergeSource } from '../features/merge/sources.ts';
 import { searchUndatedText } from '../features/merge/undatedText.ts';
@@ -39,6 +40,7 @@ const MAX_REPEAT_GAP_MS = 65_000;
 export async function merge(args: Arguments, print: Print): Promise<number> {
   if (args.paths.length === 0) throw new UsageError('merge: specify log files or a folder');
   if (args.format === 'markdown') throw new UsageError('merge: --format must be text or json');
+  if (args.context && !args.filter?.grep?.length) throw new UsageError('merge: -A, -B and -C need --grep');
   const opened = withOtherPrograms(
     await openPaths(args.paths, args.settings, { maxDecompressedBytes: MAX_DECOMPRESSED_BYTES }),
   );
@@ -62,24 +64,31 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     onUnreadable,
   );
   const zone = args.format === 'json' ? undefined : await outputZone(args, snapshot);
-  return withFilter(args.filter ?? {}, sources, snapshot, async (filter) => {
+  const { context } = args;
+  const run = async (search: RecordFilter, filter = search): Promise<number> => {
     const options = { onUnreadable, keepsCopies: zone === undefined };
-    const records = mergedRecords(sources, { from, to }, filter, options);
+    const all = mergedRecords(sources, { from, to }, filter, options);
+    const records = context ? withContext(all, search, context) : all;
     const isOnScreen = terminalWidth(process.stdout) !== undefined;
-    const folds = isOnScreen && zone !== undefined && args.filter?.hidesRoutine === true;
+    const folds = isOnScreen && zone !== undefined && args.filter?.hidesRoutine === true && !context;
     const shown = folds ? withoutTraces(foldFloods(records, filter, MAX_REPEAT_GAP_MS)) : records;
     const isComplete = await printMerged(shown, zone, isOnScreen, print);
-    const undated = isComplete ? await searchUndatedText(snapshot, sources, filter) : undefined;
+    const undated = isComplete ? await searchUndatedText(snapshot, sources, search) : undefined;
     for (const { uri, line, text } of undated?.matches ?? [])
       warn(t('{0}: {1}', `${displayPath(uri)}:${line + 1}`, text));
     for (const note of undated?.notes ?? []) warn(note);
     if (folds && isComplete)
       warn(t('Repeats and long records are folded. Pipe the output to get whole records.'));
-    const { parsed, skipped, kept } = filter.counts;
+    const [{ parsed, skipped }, { kept }] = [filter.counts, search.counts];
     if (args.filter && isComplete)
       warn(t('{0} of {1} records hidden', parsed + skipped - kept, parsed + skipped));
     return failures > 0 ? 2 : Number(kept === 0);
-  }).catch((error: unknown) => {
+  };
+  return withFilter(args.filter ?? {}, sources, snapshot, (search) =>
+    context
+      ? withFilter({ ...args.filter, defersSearch: true }, sources, snapshot, (filter) => run(search, filter))
+      : run(search),
+  ).catch((error: unknown) => {
     throw error instanceof CannotAnswer ? new UsageError(error.message) : error;
   });
 }
@@ -155,7 +164,7 @@ async function printMerged(
   return output.print();
 }
 
-type RecordWriter = (record: FoldedRecord) => string;
+type RecordWriter = (record: FoldedRecord & RecordInContext) => string;
 
 function jsonWriter(source: RecordSource): RecordWriter {
   const json = createRecordSerialiser(source);
@@ -172,7 +181,7 @@ function textWriter(
   isOnScreen: boolean,
 ): RecordWriter {
   const name = node === undefined || file.split(/[\\/]/).includes(node) ? file : `${node} · ${file}`;
-  return ({ record, lines, servers: serverCount, flood, source }) => {
+  return ({ record, lines, servers: serverCount, flood, source, followsGap }) => {
     const { line, level = '', stamp } = record;
     const message = isOnScreen ? withoutPrefixes(source, record.message) : record.message;
     const moment = formatMoment(clock.toInstant(stamp), zone);
@@ -181,6 +190,6 @@ function textWriter(
     const firstLine = `${moment}  ${name}:${toDocumentLine(log, line) + 1}  ${level.padEnd(5)}  ${floodPrefix(flood, until)}${message}`;
     const rest = lines.slice(1).map((continuation) => `    ${visibleText(continuation)}\n`);
     const serverCountText = serverCount > 1 ? ` (${t('on {0} servers', serverCount)})` : '';
-    return `${visibleText(firstLine).trimEnd()}${serverCountText}\n${rest.join('')}`;
+    return `${followsGap ? '--\n' : ''}${visibleText(firstLine).trimEnd()}${serverCountText}\n${rest.join('')}`;
   };
 }

@@ -32,9 +32,14 @@ import { Tracebacks, type TracedRecord } from './tracebacks.ts';
 /** How much a search parses of the logs in whose bytes it cannot find the text as shown. */
 const MAX_PARSED_BYTES = 32 << 20;
 
+interface FilterOptions extends LogFilter {
+  /** Whether records pass without a match of `grep`, because the caller searches them. */
+  readonly defersSearch?: boolean;
+}
+
 /** Runs `use` with a compiled filter. Rejects with {@link CannotAnswer} for a bad pattern or an unknown server. */
 export async function withFilter<Result>(
-  options: LogFilter,
+  options: FilterOptions,
   logs: readonly MergeSource[],
   snapshot: Snapshot,
   use: (filter: RecordFilter) => Promise<Result>,
@@ -87,7 +92,12 @@ export class RecordFilter {
   readonly #logs: ReadonlySet<DatedLog>;
   readonly #routineTest: (log: DatedLog) => Promise<RecordTest>;
 
-  constructor(options: LogFilter, all: readonly MergeSource[], snapshot: Snapshot, counted?: CountedRecords) {
+  constructor(
+    options: FilterOptions,
+    all: readonly MergeSource[],
+    snapshot: Snapshot,
+    counted?: CountedRecords,
+  ) {
     const {
       servers = [],
       logs = [],
@@ -118,7 +128,7 @@ export class RecordFilter {
     this.#isLike = options.like?.length ? shownTemplateTest(options.like) : () => true;
     this.#isUnlike = storedTemplateTest(options.unlike ?? []);
     this.#routineTest = cachedAsync((log: DatedLog) => routineTest(log, () => incidentStarts(snapshot)));
-    if (grep.length > 0) this.grep = new TextMatcher(grep);
+    if (grep.length > 0 && !options.defersSearch) this.grep = new TextMatcher(grep);
     if (hide.length > 0) this.#hide = new TextMatcher(hide);
     if (this.grep) this.#chooseLogsToParse(all, isOnlyInRows(grep, this.grep, snapshot));
   }
@@ -188,6 +198,11 @@ export class RecordFilter {
       kept = this.#tracebacksOf(log).fold(batch, kept, (record) => this.isPinned(log, record));
     this.counts.kept += kept.length;
     return kept;
+  }
+
+  /** Says for each record whether `grep` matches it. */
+  async matches(records: readonly (RecordLines & { source: MergeSource })[]): Promise<readonly boolean[]> {
+    return (await this.grep?.test(records.map((item) => searchedText(item.source, item)))) ?? [];
   }
 
   dispose(): void {
