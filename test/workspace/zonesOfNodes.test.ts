@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { ensembleOf } from '../../server/src/workspace/nodes/ensemble.ts';
@@ -7,6 +9,7 @@ import { Workspace } from '../../server/src/workspace/workspace.ts';
 import { ServerLog } from '../support/ensemble.ts';
 import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { runCli } from '../support/terminal.ts';
 import { correlateIn } from '../support/workspace.ts';
 
 const startupLog = (id: number, host: string): string =>
@@ -56,4 +59,25 @@ describe('the time zone of a log whose server is identified from its content', (
     await (await workspace.snapshot()).ensemble();
     assert.deepEqual(await ask(), ['+08:00', false]);
   });
+});
+
+describe('a GC log among the logs of several servers', () => {
+  const sample = (path: string): string =>
+    readFileSync(join(import.meta.dirname, '../../samples/incident', path), 'utf8');
+
+  for (const [whose, host, zoneOf8] of [
+    ["another server's", 'zk-8-node-141', 'from the nearby'],
+    ["an unknown server's", 'zk-9-node-143', 'assumed'],
+  ])
+    it(`undoes no clock correction if it is ${whose}`, async () => {
+      const folder = new LogFolder({
+        'node7.log': sample('zk-7-node-109/zookeeper.log'),
+        'node8.log': sample('zk-8-node-141/zookeeper.log'),
+        'node9.log': sample('zk-9-node-143/zookeeper.log'),
+        'gc.log': sample(`${host}/gc.log.0.current`),
+      });
+      const { out } = await runCli(['clocks', '.'], { cwd: folder.path });
+      assert.match(out, /node7\.log +7 +14:00 to 14:59 +\+08:00 assumed from gc\.log.*corrected by \+12 h/);
+      assert.ok(out.match(/node8\.log +8 .*/)?.[0].includes(`+08:00 ${zoneOf8}`), out);
+    });
 });

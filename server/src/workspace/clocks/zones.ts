@@ -118,6 +118,7 @@ function zoneOf(
     const reason = t('because the timestamps are Unix time');
     return { name: 'UTC', reason, assumed: false, brief: t('Unix time') };
   }
+  const nearby = evidence.nearby(log);
   return (
     evidence.stated(log) ??
     (log.quoted ? undefined : evidence.inFile(log)) ??
@@ -125,8 +126,9 @@ function zoneOf(
     // A syslog has the time zone of its host, whatever a JVM there uses.
     (log.dialect.isYearless && isFromOtherProgram(log) ? collectedZone(log) : undefined) ??
     evidence.fromSameServer(log) ??
-    evidence.nearby(log) ??
+    (nearby?.assumed ? undefined : nearby) ??
     collectedZone(log) ??
+    nearby ??
     evidence.hosts.onHost(log) ??
     evidence.commonOffset ??
     evidence.hosts.onSite(log) ??
@@ -137,6 +139,8 @@ function zoneOf(
 
 /** The time zone evidence in the logs under one folder. */
 interface FolderSummary {
+  /** The servers whose server logs it contains, once they are known. */
+  readonly servers: ReadonlySet<string>;
   /** The folders that contain its local-time logs. */
   readonly localFolders: ReadonlySet<string>;
   /** The names of its local-time logs, without rotation suffixes. */
@@ -242,7 +246,7 @@ class ZoneEvidence {
     if (!zone) return undefined;
     const { name, zoneSpan, source } = zone;
     const nearby = this.nearby(log);
-    if (nearby?.name === name) return nearby;
+    if (nearby?.name === name && !nearby.assumed) return nearby;
     return {
       name,
       zoneSpan,
@@ -262,15 +266,25 @@ class ZoneEvidence {
       const summary = this.#folder(folder);
       const hasOtherFolders = [...summary.localFolders].some((other) => other !== logFolder);
       if (hasOtherFolders && folder !== logFolder) return undefined;
-      if (summary.withOffset.length > 0) return zoneFromNearby(this.#zoneIn(logsOfSameServer(log, summary)));
+      if (summary.withOffset.length > 0) return this.#borrow(log, logsOfSameServer(log, summary), summary);
       if (!isGeneric(folder) || dirname(folder) === folder) return undefined;
     }
+  }
+
+  /** Takes the time zone of `offsetLogs`. Among several servers, that is an assumption unless one is its own. */
+  #borrow(log: LogFile, offsetLogs: readonly LogFile[], folder: FolderSummary): FoundZone | undefined {
+    const zone = this.#zoneIn(offsetLogs);
+    const [node, owner] = [this.#nodes.get(log.uri), this.#nodes.get(zone?.source?.uri ?? '')];
+    if (!zone || !log.dialect.messages || folder.servers.size < 2 || node === owner)
+      return zoneFromNearby(zone);
+    const reason = t('assumed from {0}, which may belong to another host', basename(zone.source?.path ?? ''));
+    return { name: zone.name, zoneSpan: zone.zoneSpan, reason, assumed: true };
   }
 
   #folder(path: string): FolderSummary {
     const cachedResult = this.#folders.get(path);
     if (cachedResult) return cachedResult;
-    const folder = examineFolder((this.#logsBelow.get(path) ?? []).flat());
+    const folder = examineFolder((this.#logsBelow.get(path) ?? []).flat(), this.#nodes);
     this.#folders.set(path, folder);
     return folder;
   }
@@ -278,7 +292,7 @@ class ZoneEvidence {
 
 const hasOffset = (log: LogFile): boolean => log.dialect.writtenOffset !== undefined;
 
-function examineFolder(logs: readonly LogFile[]): FolderSummary {
+function examineFolder(logs: readonly LogFile[], nodes: ServerOfLog): FolderSummary {
   const localLogs = logs.filter((log) => log.dialect.timeBase === 'local');
   const wordSets = localLogs.map((log) => new Set(wordsInName(log)));
   const offsetLogs = logs.filter(hasOffset);
@@ -287,6 +301,7 @@ function examineFolder(logs: readonly LogFile[]): FolderSummary {
     for (const word of new Set(wordsInName(log))) addTo(withOffsetByWord, word, log);
   }
   return {
+    servers: new Set(logs.flatMap(({ uri, dialect }) => (dialect.messages && nodes.get(uri)) ?? [])),
     localFolders: new Set(localLogs.map((log) => dirname(log.path ?? ''))),
     stems: new Set(localLogs.map((log) => rotationStem(basename(log.path ?? '')))),
     commonWords: new Set(
