@@ -20,6 +20,8 @@ export interface LogRecord {
   readonly eventPeriod?: { readonly start: Stamp; readonly end: Stamp };
   /** For a pause: its name without the duration, such as `Full GC (Ergonomics)`. */
   readonly title?: string;
+  /** Set if it has only the start of a GC pause. */
+  readonly beginsPause?: 'full' | 'other';
   /**
    * The two endpoints (`host:port`) of a connection on which it reports a problem, such as a retransmission.
    */

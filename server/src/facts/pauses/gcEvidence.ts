@@ -1,7 +1,8 @@
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import type { Server, ServerPause } from '../cluster.ts';
+import { type Server, type ServerPause, USUAL_TIMING } from '../cluster.ts';
 import { messagesOf } from '../messages/messages.ts';
+import { type UnfinishedGc, unfinishedGcOf } from './unfinishedGc.ts';
 
 /** Marks a pause as a GC pause if the pause monitor lists GCs that took most of it. */
 export async function withMonitorCause(pause: ServerPause): Promise<ServerPause> {
@@ -17,8 +18,8 @@ export async function hasGcLogAt(at: Instant, { gcLogs, periods }: Server): Prom
   return (await gcLogSpans(gcLogs)).some((span) => wouldShowGcAt(at, span) && span.to >= started - BOOT_MS);
 }
 
-/** A GC log with the times of its first and last line. */
-type GcLogSpan = Interval & Pick<DatedLog, 'log'>;
+/** A GC log with the times of its first and last line, and the pause in which it ends. */
+type GcLogSpan = Interval & Pick<DatedLog, 'log'> & { readonly unfinished: UnfinishedGc | undefined };
 
 export async function gcLogSpans(gcLogs: readonly DatedLog[]): Promise<GcLogSpan[]> {
   const spans: GcLogSpan[] = [];
@@ -26,7 +27,9 @@ export async function gcLogSpans(gcLogs: readonly DatedLog[]): Promise<GcLogSpan
     if (log.dialect.timeBase !== 'local' && log.dialect.timeBase !== 'utc') continue;
     // An unreadable log is reported elsewhere.
     const range = (await log.timeIndex().catch(() => undefined))?.range;
-    if (range) spans.push({ log, from: clock.toInstant(range.min), to: clock.toInstant(range.max) });
+    const unfinished = await unfinishedGcOf({ log, clock }).catch(() => undefined);
+    if (range)
+      spans.push({ log, unfinished, from: clock.toInstant(range.min), to: clock.toInstant(range.max) });
   }
   return spans;
 }
@@ -38,11 +41,14 @@ const FEW_GCS_BYTES = 8 << 10;
 const IDLE_MS = 600_000;
 
 /** Whether at most a few GCs were due between the end of a GC log and a moment, at its average rate of growth. */
-export const mayBeIdleUntil = (at: number, { log, from, to }: GcLogSpan): boolean =>
-  at <= to || (log.size - HEADER_BYTES) * (at - to) <= FEW_GCS_BYTES * (to - from);
+export const mayBeIdleUntil = (at: number, { log, from, to, unfinished }: GcLogSpan): boolean =>
+  unfinished
+    ? at < unfinished.at
+    : at <= to || (log.size - HEADER_BYTES) * (at - to) <= FEW_GCS_BYTES * (to - from);
 
+/** A log that ends in a pause cannot show how long that was, so it rules out nothing shortly before it either. */
 export const wouldShowGcAt = (at: Instant, span: GcLogSpan): boolean =>
-  span.from <= at && mayBeIdleUntil(at - IDLE_MS, span);
+  span.from <= at && mayBeIdleUntil(span.unfinished ? at + USUAL_TIMING.timeoutMs : at - IDLE_MS, span);
 
 /** A JVM logs its first lines up to this long before ZooKeeper does, in ms. */
 const BOOT_MS = 10_000;

@@ -17,8 +17,10 @@ import {
   type LogSpan,
   noPauseText,
   pausedText,
+  unfinishedText,
   type PauseQuestion,
 } from './pauseTexts.ts';
+import { type UnfinishedGc, unfinishedGcOf } from './unfinishedGc.ts';
 
 /** How many servers' GC logs are read concurrently. */
 const CONCURRENCY = 4;
@@ -116,12 +118,15 @@ async function verdictOf(
   const pauses = distinctPauses(results.flatMap((result) => result.pauses).sort((a, b) => a.from - b.from));
   const pausesInWindow = pauses.filter(({ to }) => to >= question.window.from);
   const provisional = isStillReading ? { provisional: true as const } : {};
+  const gc = results.toSorted((a, b) => (b.span?.to ?? 0) - (a.span?.to ?? 0))[0]?.unfinished;
+  const unfinished = gc && gc.at <= question.window.to ? [unfinishedText(gc, question)] : [];
   if (pausesInWindow.length > 0) {
-    const words = pausedText(pausesInWindow, question, uncertaintyMs(gcLogs));
+    const words = [...unfinished, pausedText(pausesInWindow, question, uncertaintyMs(gcLogs))].join(t('; '));
     return { ...base, ...provisional, verdict: 'paused', words, pauses: pausesInWindow.slice(0, MAX_PAUSES) };
   }
   if (isStillReading)
     return { ...base, ...provisional, verdict: 'unknown', words: t('GC log still being read') };
+  if (unfinished[0]) return { ...base, verdict: 'unknown', words: unfinished[0] };
   if (gcLogs.every(({ log }) => log.quoted))
     return { ...base, verdict: 'unknown', words: t('the notes quote only some lines of the GC log') };
   return {
@@ -184,6 +189,7 @@ interface LogPauses {
   readonly examinedCount: number;
   readonly isComplete: boolean;
   readonly span?: LogSpan;
+  readonly unfinished?: UnfinishedGc | undefined;
   /** Why some pauses may be missing. */
   readonly problem?: string;
 }
@@ -246,6 +252,7 @@ async function pausesOf(
       examinedCount: nearby.examinedCount,
       isComplete: nearby.isComplete,
       span,
+      unfinished: isFar ? undefined : await unfinishedGcOf({ log, clock }),
       ...problem,
     };
   } catch (error) {

@@ -3,6 +3,7 @@ import type { CorrelationWindow, Pause } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import { type Instant, lengthOf } from '../../log/instant.ts';
+import type { UnfinishedGc } from './unfinishedGc.ts';
 
 /** How many pauses are described individually. */
 const MAX_DESCRIBED = 3;
@@ -35,6 +36,11 @@ function describePause({ from, to, text }: Pause, pivot: number, isApproximate: 
     ? t('{0}, may cover this time (from {1} before to {2} after)', description, sinceStart, untilEnd)
     : t('{0}, covers this time (from {1} before to {2} after)', description, sinceStart, untilEnd);
 }
+
+export const unfinishedText = ({ name, at }: UnfinishedGc, { pivot }: PauseQuestion): string =>
+  at <= pivot
+    ? t('the GC log ends in a {0} that began {1} before', name, formatSpan(pivot - at))
+    : t('the GC log ends in a {0} that began {1} after', name, formatSpan(at - pivot));
 
 /** Adds up the pauses, and counts overlaps once. */
 function totalOf(pauses: readonly Pause[]): number {

@@ -50,6 +50,8 @@ export interface GcEvent {
   readonly collectsWholeHeap?: boolean;
   /** Undefined for an instantaneous event and for a truncated one. */
   readonly durationMs?: number;
+  /** True for the start of a pause without its end: a line of its own, or a bracket that is still open. */
+  readonly beginsPause?: boolean;
   /** The time to safepoint: the part of a stop spent waiting for all threads to reach it. */
   readonly timeToSafepointMs?: number;
   readonly heap?: HeapChange;

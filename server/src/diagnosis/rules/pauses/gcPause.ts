@@ -11,6 +11,7 @@ import { formatSpan } from '../../../protocol/spans.ts';
 import { longestPause, pauseName, upperBoundOfPauses } from '../../pauseTexts.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { gcFix, stalledThread, cpuStarvationSentence } from './gcFix.ts';
+import { findOngoingGc } from './unfinishedGc.ts';
 
 /** For how long after the first pause an outage is searched for a longer one, in ms. */
 const MAX_SEARCH_MS = 60_000;
@@ -29,6 +30,13 @@ export const gcPause: Rule = {
     const pause = await findCausingPause(outage, cluster);
     if (pause?.cause !== 'gc') return undefined;
     const first = await describeGcPause(pause, outage.server, cluster);
+    const next = outage.isOpen && (await findOngoingGc(outage.server, cluster));
+    if (next && Math.abs(next.at - pause.to) <= outage.server.pingMs)
+      return {
+        ...first,
+        verbPhrase: t('{0}, and then {1}', first.verbPhrase, next.verbPhrase),
+        evidence: [...first.evidence, next.evidence],
+      };
     const rest = { from: pause.to, to: instant(Math.min(outage.to, pause.to + MAX_SEARCH_MS)) };
     if (rest.to - rest.from <= pause.to - pause.from) return first;
     const longerPause = (await gcPausesOf(outage.server, rest))

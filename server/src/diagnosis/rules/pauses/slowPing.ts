@@ -54,7 +54,7 @@ export const slowPing: Rule = {
     const explainsTimeout = totalMs(pings.filter(({ to }) => to >= from - timeoutMs)) >= timeoutMs / 2;
     const gcNote = (await hasGcLogAt(slowest.from, server))
       ? t('No GC pause explains it.')
-      : t('No GC log was found to rule out a GC pause.');
+      : t('No GC log covers that time, so a GC pause is not ruled out.');
     const collisionNote = t(
       '{0} of its session ids have colliding hash codes, which is a possible cause.',
       collidingSessions,

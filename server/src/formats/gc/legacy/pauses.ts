@@ -55,6 +55,7 @@ export function pauseOf(text: string, bracket: Bracket): GcEvent | undefined {
   return {
     kind: bracket.isClosed && durationMs !== undefined ? 'pause' : 'other',
     ...names,
+    ...(!bracket.isClosed && durationMs === undefined && { beginsPause: true }),
     ...(cause !== undefined && { cause }),
     remarks: bracket.isClosed ? [...remarks] : [...remarks, t('entry truncated')],
     isFull,

@@ -75,7 +75,10 @@ function parseEvent(text: string, tags: string | undefined, hasId: boolean): GcE
     const stopped = stopIn(text);
     if (stopped) return stopped;
   } else if (text.startsWith('Pause ')) {
-    return pauseFrom(text);
+    const event = pauseFrom(text);
+    // A summary that is cut short has no duration either.
+    const beginsPause = event.kind === 'other' && (tags?.includes('start') ?? !/ \d/.test(text));
+    return beginsPause ? merged(event, { beginsPause }) : event;
   } else if (text.startsWith('Concurrent ')) {
     const { name, durationMs } = splitDuration(text);
     if (durationMs !== undefined && !name.includes(':')) {
