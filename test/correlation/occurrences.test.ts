@@ -99,7 +99,7 @@ describe("a client's failures", () => {
       };
       return (await findingAt(files, 'shop/app.log:5'))?.words ?? '';
     };
-    assert.match(await wordsAt('10:01:10'), /kept its session/);
+    assert.match(await wordsAt('10:01:10'), /session kept/);
     assert.match(await wordsAt('10:02:50'), /lost its session/);
   });
 
@@ -212,7 +212,7 @@ describe('a request that failed with NoNode', () => {
     const found = await findingAt(files, 'shop/app.log:7');
     assert.equal(
       found?.words,
-      `A request for “/jobs/new/j-” failed with NoNode. Session ${SECOND_SESSION} (10.0.7.7) had deleted “/app/jobs/new” 30 s earlier. This concerns shop.`,
+      `shop: a request for “/jobs/new/j-” failed with NoNode. Session ${SECOND_SESSION} (10.0.7.7) had deleted “/app/jobs/new” 30 s earlier.`,
     );
     assert.match(found.cause.at?.uri ?? '', /log\.100000001/);
   });

@@ -124,7 +124,7 @@ describe("a client's log alone: attempts to connect", () => {
     const timeout = timesOut('10:01:06', 6003, '0x0');
     await checkDiagnosis('unknown/client-unreachable', appLog(tries('10:01:00'), timeout), {
       certainty: 'proven',
-      words: /attempts on “10\.0\.0\.1:2181” timed out/,
+      words: /connecting to “10\.0\.0\.1:2181” timed out/,
       evidence: /6003ms/,
     });
     await checkNoDiagnosisOfClient('unknown/client-handshake', appLog(tries('10:01:00'), timeout));

@@ -26,7 +26,7 @@ const beforePause = (...lines: string[]): Promise<string | undefined> =>
   namedIn({ ...pausedClient, ...syslog('shop1', lines) });
 
 const VERDICT =
-  'ZooKeeper kept its quorum. orders on shop1 paused 20 s for GC, and lost its session. It began 2.5 s after cron ran “heap-report” on shop1.';
+  'ZooKeeper kept its quorum. orders on shop1 paused 20 s for GC, and lost its session. cron ran “heap-report” on shop1, 2.5 s before this began.';
 const story = { ...pausedClient, ...syslog('shop1', [cron('10:01:57.500', 'heap-report')]) };
 
 describe('the verdict', () => {
@@ -76,7 +76,7 @@ describe('what came just before a sudden fault', () => {
   it('is a command, whose secrets are masked', async () =>
     assert.equal(
       await beforePause(sudo('10:01:58.100', 'mysqldump --password=hunter2 shop')),
-      'It began 1.9 s after ops ran “mysqldump --password=*** shop” on shop1.',
+      'ops ran “mysqldump --password=*** shop” on shop1, 1.9 s before this began.',
     ));
 
   it('is the command, and not the unit that carries it out or what only reads', async () =>
@@ -87,19 +87,19 @@ describe('what came just before a sudden fault', () => {
         unit('10:01:58.200', 'Starting', 'snapshot'),
         unit('10:01:59.200', 'Started', 'snapshot'),
       )) ?? '',
-      /^It began 1\.9 s after ops ran “systemctl start snapshot” on shop1\.$/,
+      /^ops ran “systemctl start snapshot” on shop1, 1\.9 s before this began\.$/,
     ));
 
   it('claims no order that the clocks cannot show', async () =>
     assert.equal(
       await beforePause(unit('10:02:00.400', 'Starting', 'snapshot')),
-      'It began within 1 s of when systemd started “snapshot” on shop1.',
+      'systemd started “snapshot” on shop1 at about the same time (±1 s).',
     ));
 
   it('claims no exact lead from a log with whole seconds', async () =>
     assert.equal(
       await beforePause(cron('10:01:57.000', 'backup')),
-      'It began within 3 s of when cron ran “backup” on shop1.',
+      'cron ran “backup” on shop1, at most 3 s before this began.',
     ));
 
   it('is a unit that someone only looked at', async () =>
@@ -256,7 +256,7 @@ org.apache.zookeeper.server.quorum.QuorumPeerConfig$ConfigException: Error proce
         edit('10:00:30.500', '/conf/zoo.cfg'),
         edit('10:01:00.500', '/etc/nginx/nginx.conf'),
       ),
-      'This was its first start since ops edited “/conf/zoo.cfg” on zk-1, 1 min 30 s earlier.',
+      'ops edited “/conf/zoo.cfg” on zk-1, 1 min 30 s earlier. This was the first start since.',
     ));
 
   it('names no edit with which it has started before', async () =>

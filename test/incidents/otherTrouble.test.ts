@@ -66,7 +66,7 @@ describe('a client that logs only its failures', () => {
 
   it('may have connected if its log goes on', async () => {
     const text = await textOf({ 'app.log': kafkaLog(timeout('10:00:00'), '10:00:30 Started') }, 'incidents');
-    assert.match(text, /Attempts of the client to connect failed/);
+    assert.match(text, /The client had failed connection attempts/);
   });
 });
 

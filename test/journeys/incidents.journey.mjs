@@ -27,9 +27,9 @@ export default async (open) => {
     [summary.label, allLogs.label, timeline.label, unusual.label],
     ['Summary', 'All Logs', 'Timeline', 'Unusual'],
   );
-  assert.match(pause.label, /^14:17:38 Full GC 12\.9 s · server 8$/);
+  assert.match(pause.label, /^14:17:38 server 8 · Full GC 12\.9 s$/);
   assert.equal(pause.description, '#1');
-  assert.match(loss.label, /^14:42:\d\d Packet loss · server 8$/);
+  assert.match(loss.label, /^14:42:\d\d server 8 · Packet loss$/);
   const clipped = await page
     .locator('[role="tree"][aria-label="Incidents"] [aria-level="1"] .monaco-icon-label-container')
     .evaluateAll((labels) =>

@@ -46,7 +46,7 @@ describe('log-lens report', () => {
     );
     assert.match(
       text,
-      /^# ZooKeeper kept its quorum\. Server 8 lost the connection to the leader\n\n1 incident · logs of 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\n- \*\*Details:\*\* Cause unknown\.\n- \*\*Impact:/,
+      /^# Server 8 lost the connection to the leader\n\nZooKeeper kept its quorum\.\n\n1 incident · logs of 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\n- \*\*Details:\*\* Cause unknown\.\n- \*\*Impact:/,
     );
     assert.match(text, /\n- Server 8 · node8 · 10\.255\.0\.141: /);
     assert.match(text, /\n## Evidence\n[^#]*\n## What to do\n\n1\. \w/);

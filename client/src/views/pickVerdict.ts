@@ -103,11 +103,16 @@ export function causeRows(answer: Correlation): VerdictRow[] {
   ];
 }
 
-/** Returns a finding's effect without what the row of ZooKeeper's state says. */
+/** Returns a finding's effect without what its verdict says. */
 function addedEffect({ effect, verdict }: Incident): string {
-  const stated = [t('quorum kept'), ...t('quorum lost · no writes for {0}', '').split(' · ')];
+  const ofState = [t('quorum kept'), ...t('quorum lost · no writes for {0}', '').split(' · ')];
+  const inHeadline = new Map([
+    [t('session survived'), t('lost its connection (session kept)')],
+    [t('session expired'), t('lost its session')],
+  ]);
   return effect
     .split(' · ')
-    .filter((part) => !verdict?.state || !stated.some((text) => part.includes(text.trim())))
+    .filter((part) => !verdict?.state || !ofState.some((text) => part.includes(text.trim())))
+    .filter((part) => !verdict?.headline.includes(inHeadline.get(part) ?? part))
     .join(' · ');
 }

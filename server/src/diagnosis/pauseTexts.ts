@@ -16,7 +16,7 @@ export function longestPause(findings: readonly Paused[], isCompact = false): st
 
 /** Returns the name of a pause without its GC cause: `Full GC` for `Full GC (Ergonomics)`. */
 export const pauseName = ({ title }: ServerPause): string =>
-  title?.replace(/ \(.*/s, title.startsWith('“') ? '”' : '') ?? t('GC pause');
+  title?.replace(/ \(.*/s, /^“[^”]* \(/.test(title) ? '”' : '') ?? t('GC pause');
 
 /**
  * Formats the longest pause of several servers, to follow "up to". A pause that was inferred, not logged,

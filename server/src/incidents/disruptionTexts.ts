@@ -175,7 +175,7 @@ function lossPhrase(disruption: Disruption): string {
   if (outcome === 'expired') return t('lost its session');
   if (isFirstConnection(disruption))
     return outcome === 'survived' ? t('connected only after failed attempts') : t('could not connect');
-  return outcome === 'survived' ? t('lost its connection, but kept its session') : t('lost its connection');
+  return outcome === 'survived' ? t('lost its connection (session kept)') : t('lost its connection');
 }
 
 function outcomeSentence(disruption: DiagnosedDisruption, cluster: Cluster): string {
@@ -198,7 +198,7 @@ function outcomeSentence(disruption: DiagnosedDisruption, cluster: Cluster): str
   const mayHaveConnected =
     client && client.span.to > to && client.events.every(({ kind }) => FAILURES.has(kind));
   if (isFirstAttempt && mayHaveConnected)
-    return t('Attempts of the client to connect failed: {0}.', cause.text);
+    return t('The client had failed connection attempts: {0}.', cause.text);
   if (isFirstAttempt) return t('The client could not connect: {0}.', cause.text);
   // A client's log may end before the client reconnects.
   return hasServerLogs(cluster) && !cause.isSymptom && !mayHaveConnected

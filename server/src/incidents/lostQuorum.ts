@@ -31,7 +31,9 @@ export function lostQuorumHeadline(
   const states = [...new Map(stillOut.map((outage) => [outage.server, outage])).values()].map((outage) =>
     stateText(outage, from, cluster),
   );
-  const both = t('{0} while {1}.', first.replace(/[.。]$/, ''), formatNameList(states, Infinity));
+  // Without a comma, "while" would belong to the last clause alone.
+  const opening = first.replace(/[.。]$/, /, [a-z]/.test(first) ? ',' : '');
+  const both = t('{0} while {1}.', opening, formatNameList(states, Infinity));
   return { headline: sentences(both, ...causes), covers };
 }
 
@@ -42,7 +44,7 @@ function stateText(outage: DiagnosedOutage, at: number, cluster: Cluster): strin
   const state = isDownAt(server, at) ? t('{0} was down', name) : t('{0} was outside the quorum', name);
   if (absenceOf(outage, cluster).start !== 'exact') return state;
   const lead = formatDuration(at - from);
-  if (cause.certainty !== 'proven' || isUnknownCause(cause)) return t('{0} (for {1} by then)', state, lead);
+  if (cause.certainty !== 'proven' || isUnknownCause(cause)) return t('{0} (for the last {1})', state, lead);
   return isOrderlyStop(cause)
     ? t('{0} (stopped {1} earlier)', state, lead)
     : t('{0} ({1}, {2} earlier)', state, cause.label, lead);

@@ -48,10 +48,12 @@ export function titleOf(incident: DiagnosedIncident, similar: readonly Diagnosed
 
 /** Builds a title with a duration or count before any "(probably)": `Freeze 7 s (probably) · server 4`. */
 export function titleWithServers(label: string, servers: readonly Server[], amount = ''): Title {
-  const [only, ...others] = new Set(servers);
-  return titleFrom(
+  const all = [...new Set(servers)];
+  const myids = all.flatMap(({ myid }) => myid ?? []).sort((a, b) => a - b);
+  const title = titleFrom(
     label,
-    only && others.length === 0 ? serverName(only) : t('{0} servers', others.length + 1),
+    all[0] && all.length === 1 ? serverName(all[0]) : t('{0} servers', Math.max(1, all.length)),
     amount === '' ? label : label.replace(/(?= \(|（|$)/, () => ` ${amount}`),
   );
+  return all.length > 1 && new Set(myids).size === all.length ? { ...title, myids } : title;
 }

@@ -4,7 +4,7 @@ import type { IncidentLine } from './incidentLine.ts';
 export interface PrecedingAction {
   /** `first-start`: a process failed at its first start since one of its configuration files was edited. */
   form: 'just-before' | 'first-start';
-  /** One sentence: `It began 0.5 s after cron ran “vm-snapshot” on rs1.` */
+  /** One sentence: `cron ran “vm-snapshot” on rs1, 0.5 s before this began.` */
   words: string;
   hosts: string[];
   /** The line that logs it, for each host. */
@@ -21,6 +21,15 @@ export interface FindingVerdict {
   covers?: string[];
   /** All statements, in that order. */
   words: string;
+}
+
+/** Splits the words of a verdict into its statements, each of which gets a line. */
+export function statementsOf({ state, headline, words }: FindingVerdict): string[] {
+  const start = words.indexOf(headline);
+  if (start < 0) return [words];
+  // The first statement keeps the name of an ensemble before it.
+  const cuts = [0, state ? start : 0, start + headline.length];
+  return cuts.map((cut, index) => words.slice(cut, cuts[index + 1]).trim()).filter(Boolean);
 }
 
 /** What incidents and problems add to their diagnosis. */

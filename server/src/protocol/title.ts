@@ -8,6 +8,8 @@ export interface Title {
   fullLabel?: string;
   /** Whom it concerns: `server 4`, `3 servers`, or the name of a client. */
   subject?: string;
+  /** The servers that `subject` only counts. */
+  myids?: number[];
 }
 
 /** Joins a cause and whom it concerns into a title. */

@@ -193,7 +193,7 @@ describe('a request that an ACL denied', () => {
   it('names who had set the ACL of the parent, without the hash of a password', async () => {
     assert.equal(
       await wordsWith(`10:03:50 ${OTHER} setACL /claims digest:bob:c2VjcmV0:31`),
-      `An ACL denied the client's request for “/claims/c-” (NoAuth). Session ${OTHER} (reports) had set the ACL of “/claims” to “digest:bob:cdrwa”, 10 s earlier. This concerns billing.`,
+      `billing: an ACL denied the client's request for “/claims/c-” (NoAuth). Session ${OTHER} (reports) had set the ACL of “/claims” to “digest:bob:cdrwa”, 10 s earlier.`,
     );
   });
 
@@ -202,7 +202,7 @@ describe('a request that an ACL denied', () => {
       `10:04:10 ${OTHER} setACL /claims world:anyone:1`,
       `10:03:50 ${OTHER} setACL /claim world:anyone:1`,
     ])
-      assert.match((await wordsWith(line)) ?? '', /\(NoAuth\)\. This concerns/);
+      assert.match((await wordsWith(line)) ?? '', /\(NoAuth\)\.$/);
   });
 });
 

@@ -117,10 +117,11 @@ function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
   const caveats = notes.filter((text) => !timeNotes.includes(text));
   const hasFindings = findings.length > 0;
   return [
-    ...foldedRow('omission', omissions),
     ...(incidents.length + problems.length > 1 ? [{ kind: 'summary' } as const] : []),
+    ...findings,
+    ...foldedRow('omission', omissions),
     // Without a finding, the notes say how far the all-clear goes.
-    ...(hasFindings ? findings : foldedRow('note', caveats)),
+    ...(hasFindings ? [] : foldedRow('note', caveats)),
     ...changeRows(changes, timeFormat),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
     ...unassigned.map((log): IncidentBranch => ({ kind: 'unassigned', ...log })),

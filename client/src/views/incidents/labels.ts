@@ -103,13 +103,32 @@ const MIN_NO_WRITES_MS = 1_000;
 const stoppedWrites = ({ writesStopped, noWrites, noWritesMs }: Incident): boolean =>
   writesStopped === true || (noWrites?.atLeastMs ?? noWritesMs) >= MIN_NO_WRITES_MS;
 
-/** Formats `14:17:38 Full GC 15.7 s · server 4`, or `13:03:52 No writes · Restart · server 2`. */
+/** Formats `14:17:38 server 4 · Full GC 15.7 s`, or `13:03:52 server 2 · No writes · Restart`. */
 export function findingLabel(row: FindingBranch): string {
-  if (row.kind === 'problem') return withTime(timeOfFinding(row.problem), row.problem.title, row.timeFormat);
-  const [{ title }, incidents] =
-    row.kind === 'incident' ? [row.incident, [row.incident]] : [row.recurrence, row.incidents];
-  const text = incidents.some(stoppedWrites) ? `${t('No writes')} · ${title}` : title;
-  return withTime(incidents[0]?.from, text, row.timeFormat);
+  if (row.kind === 'problem')
+    return withTime(timeOfFinding(row.problem), nameFirst(row.problem), row.timeFormat);
+  if (row.kind === 'incident')
+    return withTime(row.incident.from, nameFirst(row.incident, [row.incident]), row.timeFormat);
+  const { title } = row.recurrence;
+  // The title of a group has its servers between the cause and the count.
+  const [subject = ''] = title.split(' · ').slice(1, -1);
+  return withTime(row.first.from, nameFirst({ title, subject }, row.incidents), row.timeFormat);
+}
+
+const MAX_NAMED_SERVERS = 3;
+
+/** Begins a title with who failed, which a narrow side bar would cut off. After a name, "Client" only takes room. */
+function nameFirst(
+  { title, subject, myids }: Pick<Incident, 'title' | 'subject' | 'myids'>,
+  incidents: readonly Incident[] = [],
+): string {
+  const name = myids && myids.length <= MAX_NAMED_SERVERS ? t('servers {0}', myids.join(t(', '))) : subject;
+  const cause = subject
+    ? title
+        .replace(` · ${subject}`, '')
+        .replace(/^Client (?!and )(.)/, (_, first: string) => first.toUpperCase())
+    : title;
+  return [name, incidents.some(stoppedWrites) && t('No writes'), cause].filter(Boolean).join(' · ');
 }
 
 /** Formats `Heap doubled: did not end it`. */

@@ -41,7 +41,13 @@ import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { harmToClient, wereClientsDisturbed, whichClientText } from '../sessions/clientFailures.ts';
+import {
+  harmToClient,
+  isWorthNaming,
+  wereClientsDisturbed,
+  whichClientText,
+  withClientName,
+} from '../sessions/clientFailures.ts';
 import { isSmallEnoughToAnalyse } from '../sessions/disruptions.ts';
 import { disruptionProblems } from '../sessions/expiredSessions.ts';
 import type { Occasion } from '../sessions/sharedLosses.ts';
@@ -283,10 +289,13 @@ export async function toProtocolProblem(
     longestStallMs = 0,
   } = problem;
   const client = clientOf(problem, cluster);
+  const [first = '', ...rest] = presentSentences(problem.sentences);
+  const isNamed = client !== undefined && isWorthNaming(client, cluster);
   const all = presentSentences([
-    ...problem.sentences,
+    isNamed && !first.includes(client.name) ? withClientName(first, client.name) : first,
+    ...rest,
     problem.repair?.text,
-    whichClientText(client, cluster),
+    !isNamed && whichClientText(client, cluster),
     problem.atLeast && t('There may be more, because only a part of the logs was counted.'),
   ]);
   const name = client && isUnnamedClient(client) ? undefined : subject;

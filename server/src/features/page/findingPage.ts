@@ -18,10 +18,11 @@ export function findingPage(
   details: readonly OutputBlock[],
   isDraft = false,
 ): Page {
-  const { title, text } = withSentenceAsTitle(finding, true);
+  const { title, verdict, text } = withSentenceAsTitle(finding);
   const { leading, rest } = splitAtStory(finding);
   return {
     title,
+    verdict,
     label: finding.title,
     blocks: [
       ...[startText, text].filter(Boolean).map((paragraph) => ({ text: paragraph })),

@@ -1,3 +1,4 @@
+import { sentences } from '../../advice/step.ts';
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
@@ -80,8 +81,8 @@ function rowsOf(block: OutputBlock): string[][] {
   return 'list' in block ? block.list.map((text) => [`  ${text}`]) : [];
 }
 
-const entryLines = ({ prefix, title, text, fields }: Entry): string[] => [
-  `${prefix}  ${text || title}`,
+const entryLines = ({ prefix, title, verdict, text, fields }: Entry): string[] => [
+  `${prefix}  ${sentences(verdict?.words, text) || title}`,
   ...fieldLines(fields),
 ];
 

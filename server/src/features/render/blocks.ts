@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
-import type { Step } from '../../protocol/incidents.ts';
+import { statementsOf } from '../../protocol/findingVerdict.ts';
+import type { FindingVerdict, Step } from '../../protocol/incidents.ts';
 import type { PageTarget } from '../../protocol/page.ts';
 import { textWidth } from '../../protocol/textWidth.ts';
 
@@ -100,9 +101,10 @@ export interface Entry {
   readonly title: string;
   /** What happened, and why. Empty if the summary above says it. */
   readonly text: string;
-  /** The sentence or, with `hasVerdict`, the verdict with which `text` begins. */
+  /** The sentence with which `text` begins. */
   readonly headline?: string | undefined;
-  readonly hasVerdict?: boolean;
+  /** It comes before `text`, which then has only the details. */
+  readonly verdict?: FindingVerdict | undefined;
   readonly fields: readonly LabelledField[];
   /** Identifies the entry for links from the overview. */
   readonly target?: PageTarget;
@@ -117,6 +119,8 @@ export interface OverviewRow {
   /** Its start, and its ensemble if there are several. */
   readonly time: string;
   readonly title: string;
+  /** Set if the title is a verdict. */
+  readonly verdict?: FindingVerdict | undefined;
   readonly text: string;
   readonly target: PageTarget;
   readonly fields?: readonly LabelledField[];
@@ -156,22 +160,25 @@ export type OutputBlock =
 
 export interface Page {
   readonly title: string;
+  /** Set if the title is a verdict. */
+  readonly verdict?: FindingVerdict | undefined;
   /** A shorter title, for a tab. */
   readonly label?: string;
   readonly blocks: readonly OutputBlock[];
 }
 
 const MAX_HEADING_WIDTH = 80;
-/** The title of a page may take three lines. */
-const MAX_VERDICT_WIDTH = 240;
 
-/** Makes a short first sentence or a page's verdict the title, so that heading and text do not say the same. */
-export function withSentenceAsTitle(entry: Entry, isPage = false): Entry {
+/** Makes a short first sentence the title, so that heading and text do not say the same. */
+export function withSentenceAsTitle(entry: Entry): Entry {
   const first = entry.headline;
-  const maxWidth = isPage && entry.hasVerdict ? MAX_VERDICT_WIDTH : MAX_HEADING_WIDTH;
-  if (!first || !entry.text.startsWith(first) || textWidth(first) > maxWidth) return entry;
+  if (!first || !entry.text.startsWith(first) || textWidth(first) > MAX_HEADING_WIDTH) return entry;
   return { ...entry, title: first.replace(/[.。]$/, ''), text: entry.text.slice(first.length).trim() };
 }
+
+/** Lists the statements of an entry's verdict, and then its text. Each begins a line. */
+export const entryTexts = ({ verdict, text }: Pick<Entry, 'verdict' | 'text'>): string[] =>
+  [...(verdict ? statementsOf(verdict) : []), text].filter(Boolean);
 
 /** Splits the fields of an entry into those before its story, and the story with all that follows. */
 export function splitAtStory({ fields }: Entry): { leading: LabelledField[]; rest: LabelledField[] } {

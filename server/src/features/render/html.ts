@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { statementsOf } from '../../protocol/findingVerdict.ts';
 import type { PageTarget } from '../../protocol/page.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { escapeHtml } from './escapeHtml.ts';
@@ -6,6 +7,7 @@ import {
   type OutputBlock,
   type Cell,
   type Entry,
+  entryTexts,
   type LabelledField,
   type LinkedStep,
   type LinkedText,
@@ -46,8 +48,15 @@ export interface Links {
 }
 
 /** Writes the title and the blocks of a page. */
-export const htmlBody = ({ title, blocks }: Page, links?: Links): string =>
-  [`<h1>${sentence(title)}</h1>`, ...blocks.map((block) => renderBlock(block, links))].join('\n');
+export const htmlBody = (page: Page, links?: Links): string =>
+  [`<h1>${renderTitle(page)}</h1>`, ...page.blocks.map((block) => renderBlock(block, links))].join('\n');
+
+const renderTitle = ({ title, verdict }: Pick<Page, 'title' | 'verdict'>): string =>
+  verdict
+    ? statementsOf(verdict)
+        .map((text) => `<span class="statement">${sentence(text)}</span>`)
+        .join(' ')
+    : sentence(title);
 
 const code = (text: string): string => `<code>${escapeHtml(text)}</code>`;
 
@@ -108,8 +117,8 @@ function renderOverview(
   areHeadlines: boolean,
   links: Links | undefined,
 ): string {
-  const body = rows.map(({ marker, pages, time, title, text, target, fields = [] }) => {
-    const link = `<a href="${escapeHtml(links?.toPage(target) ?? `#${anchorOf(target)}`)}">${sentence(title)}</a>`;
+  const body = rows.map(({ marker, pages, time, title, verdict, text, target, fields = [] }) => {
+    const link = `<a href="${escapeHtml(links?.toPage(target) ?? `#${anchorOf(target)}`)}">${renderTitle({ title, verdict })}</a>`;
     const details = fields.length > 0 ? renderFields(fields, 'entry', links) : '';
     const cells = areHeadlines ? `<td>${link} ${sentence(text)}</td>` : `<td>${link}</td>${renderCell(text)}`;
     const numbers = pages && links ? linkedNumbers(marker, pages, links) : escapeHtml(marker);
@@ -120,12 +129,14 @@ function renderOverview(
 }
 
 function renderEntry(entry: Entry, links: Links | undefined): string {
-  const { prefix, title, text, fields, target } = entry.prefix === '' ? entry : withSentenceAsTitle(entry);
+  const { prefix, title, verdict, text, fields, target } =
+    entry.prefix === '' ? entry : withSentenceAsTitle(entry);
   const id = target && !links ? ` id="${anchorOf(target)}"` : '';
   // Only plain text needs the `!` that marks the start of a problem.
   const parts = [prefix.replace(/^! ?/, ''), title].filter(Boolean);
   const heading = prefix === '' ? '' : `<h3${id}>${sentence(parts.join(' · '))}</h3>`;
-  return `${heading}${text && `<p>${sentence(text)}</p>`}${renderFields(fields, 'entry', links)}`;
+  const lines = entryTexts({ verdict, text }).map(sentence).join('<br>\n');
+  return `${heading}${lines && `<p>${lines}</p>`}${renderFields(fields, 'entry', links)}`;
 }
 
 function renderFields(fields: readonly LabelledField[], className: string, links: Links | undefined): string {
@@ -234,6 +245,8 @@ export const LAYOUT_STYLE = `
 body { max-width: 62rem; margin: 2rem auto; padding: 0 1rem; background: var(--page); color: var(--text);
   font: .94rem/1.5 system-ui, sans-serif; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
 h1 { font-size: 1.5rem; line-height: 1.3; } h2 { font-size: 1.1rem; margin: 2rem 0 .4rem; break-after: avoid; }
+.statement { display: block; padding-left: 1em; text-indent: -1em; } h1 .statement { font-size: .86em; }
+:is(h1, h3, .statement) code { font: inherit; }
 figure { margin: 1.5rem 0; } svg { width: 100%; height: auto; }
 table { width: 100%; border-collapse: collapse; font-size: .87rem; }
 th, td { padding: .3rem .8rem .3rem 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; }

@@ -1,3 +1,4 @@
+import { statementsOf } from '../../protocol/findingVerdict.ts';
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { escapeMarkdown, inlineCode } from '../text/markdown.ts';
@@ -5,6 +6,7 @@ import {
   type OutputBlock,
   type Cell,
   type Entry,
+  entryTexts,
   type LabelledField,
   type OverviewRow,
   type Page,
@@ -15,8 +17,12 @@ import {
 import { quoteTable, type Table } from './tables.ts';
 
 /** Writes a page as Markdown, without its picture. `level` is the heading level of the title. */
-export const asMarkdown = ({ title, blocks }: Page, level = 1): string =>
-  `${[renderHeading(title, level), ...blocks.flatMap((block) => renderBlock(block, level + 1))].join('\n\n')}\n`;
+export function asMarkdown({ title, verdict, blocks }: Page, level = 1): string {
+  // A heading has one line, so the other statements of a verdict follow it.
+  const others = verdict ? statementsOf(verdict).filter((text) => text !== verdict.headline) : [];
+  const heading = renderHeading(verdict?.headline.replace(/[.。]$/, '') ?? title, level);
+  return `${[heading, ...others.map(sentence), ...blocks.flatMap((block) => renderBlock(block, level + 1))].join('\n\n')}\n`;
+}
 
 const sentence = (text: string): string => renderSentence(text, escapeMarkdown, inlineCode);
 
@@ -47,9 +53,9 @@ function renderBlock(block: OutputBlock, level: number): string[] {
 const renderOverviewRow = ({ marker, time, title, text }: OverviewRow, separator: string): string =>
   `- ${[sentence([title, text].filter(Boolean).join(separator)), escapeMarkdown(time), escapeMarkdown(marker)].filter(Boolean).join(' · ')}`;
 
-const renderEntry = ({ prefix, title, text, fields }: Entry, level: number): string[] => [
+const renderEntry = ({ prefix, title, verdict, text, fields }: Entry, level: number): string[] => [
   ...(prefix === '' ? [] : [renderHeading(`${prefix} · ${title}`, level)]),
-  ...(text === '' ? [] : [sentence(text)]),
+  ...entryTexts({ verdict, text }).map(sentence),
   ...fields.map((field) => renderField(field)),
 ];
 

@@ -1,6 +1,12 @@
 // The finding behind an entry of the summary.
 import { t } from '@vscode/l10n';
-import type { Incident, Problem, Recurrence, SummaryEntry } from '../../protocol/incidents.ts';
+import type {
+  FindingVerdict,
+  Incident,
+  Problem,
+  Recurrence,
+  SummaryEntry,
+} from '../../protocol/incidents.ts';
 import { mostHarmful } from '../findings/harm.ts';
 import { paragraph } from '../findings/sentences.ts';
 import type { Findings } from './findings.ts';
@@ -19,7 +25,10 @@ export function subjectOf(entry: SummaryEntry, { incidents, problems, recurrence
 }
 
 /** Begins an entry with its finding's verdict, if it is about one occurrence. */
-export function withVerdict(entry: SummaryEntry, findings: Findings): SummaryEntry {
+export function withVerdict(
+  entry: SummaryEntry,
+  findings: Findings,
+): SummaryEntry & { readonly verdict?: FindingVerdict } {
   const subject = subjectOf(entry, findings);
   if ('example' in subject || !subject.verdict || entry.incidents.length > 1) return entry;
   const { state, headline, covers, words } = subject.verdict;
@@ -29,5 +38,5 @@ export function withVerdict(entry: SummaryEntry, findings: Findings): SummaryEnt
     return entry;
   const stated = state?.writes === 'yes' ? t('The quorum was kept.') : state?.words;
   const sentences = [words, ...rest.filter((sentence) => sentence !== stated && !covers?.includes(sentence))];
-  return { ...entry, sentences, words: paragraph(sentences) };
+  return { ...entry, verdict: subject.verdict, sentences, words: paragraph(sentences) };
 }

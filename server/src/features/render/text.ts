@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { statementsOf } from '../../protocol/findingVerdict.ts';
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
@@ -8,6 +9,7 @@ import {
   type OutputBlock,
   type Cell,
   cellText,
+  entryTexts,
   isCodeCell,
   type Entry,
   type LabelledField,
@@ -54,7 +56,13 @@ export function asText(blocks: readonly OutputBlock[]): string {
 function linesOf(block: OutputBlock): string[] {
   if ('svg' in block || 'appendix' in block) return [];
   if ('summary' in block)
-    return block.summary.flatMap((field) => ('text' in field ? wrap('', field.text, '  ') : []));
+    return block.summary
+      .flatMap((field) =>
+        'text' in field
+          ? (field.list ?? [field.text]).map((line, at) => wrap(at ? '  ' : '', line, '  '))
+          : [],
+      )
+      .flat();
   if ('overview' in block) return overviewLines(block.overview, block.areHeadlines);
   if ('heading' in block) return [block.heading];
   if ('entry' in block) return entryLines(block.entry);
@@ -76,9 +84,11 @@ function overviewLines(rows: readonly OverviewRow[], areHeadlines = false): stri
   const [timeWidth, titleWidth] = [widthOf('time'), widthOf('title')];
   const room = lineWidth - timeWidth - widthOf('marker') - 4;
   const hasTextColumn = !areHeadlines && titleWidth + MIN_COLUMN_WIDTH <= room;
-  return rows.flatMap(({ marker, time, title, text, fields = [] }) => {
-    const label = areHeadlines ? paragraph([title, text]) : [title, text].filter(Boolean).join(' · ');
-    const below = fieldLines(fields, '   ');
+  return rows.flatMap(({ marker, time, title, verdict, text, fields = [] }) => {
+    const [label = '', ...more] = verdict
+      ? entryTexts({ verdict, text })
+      : [areHeadlines ? paragraph([title, text]) : [title, text].filter(Boolean).join(' · ')];
+    const below = [...more.flatMap((line) => wrap('  ', line, '    ')), ...fieldLines(fields, '   ')];
     if (room < MIN_SENTENCE_WIDTH)
       return [...wrap('', `${label} (${[time, marker].filter(Boolean).join(t(', '))})`, '  '), ...below];
     const [first = '', ...rest] = hasTextColumn
@@ -88,13 +98,14 @@ function overviewLines(rows: readonly OverviewRow[], areHeadlines = false): stri
   });
 }
 
-function entryLines({ prefix, title, text, fields, headline = '', hasVerdict }: Entry): string[] {
+function entryLines({ prefix, title, text, fields, verdict }: Entry): string[] {
   const indent = prefix === '' ? '  ' : '   ';
-  // A verdict that is the whole answer can be copied by itself.
-  const details = hasVerdict && prefix === '' ? text.slice(headline.length).trim() : '';
+  if (!verdict) return [...wrap(`${prefix}  `, text || title, indent), ...fieldLines(fields, indent)];
+  const [first = '', ...rest] = statementsOf(verdict);
   return [
-    ...wrap(`${prefix}  `, details ? headline : text || title, indent),
-    ...fieldLines(details ? [{ label: t('Details'), text: details }, ...fields] : fields, indent),
+    ...wrap(`${prefix}  `, first, `${indent}  `),
+    ...rest.flatMap((statement) => wrap(indent, statement, `${indent}  `)),
+    ...fieldLines(text ? [{ label: t('Details'), text }, ...fields] : fields, indent),
   ];
 }
 

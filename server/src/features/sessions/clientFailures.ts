@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { isOrdinaryForClients } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { reachMsOf } from '../../facts/excerpts/shortExcerpts.ts';
+import { capitalised } from '../../facts/names.ts';
 import { MOVE_MS, startsAndStopsOf } from '../../facts/sessions/aftermath.ts';
 import {
   type ClientLog,
@@ -55,6 +56,20 @@ export const isWorthNaming = (client: ClientLog | undefined, cluster: Cluster): 
   ((Boolean(client.host) && client.host !== client.id) ||
     client.log.stated?.host !== undefined ||
     !cluster.logs.some(({ log }) => fileOf(log.uri) === fileOf(client.log.uri)));
+
+/** Begins a sentence with a client's name, which replaces "The client" or "The application" as its subject. */
+export function withClientName(sentence: string, name: string): string {
+  const subject = [t('the client'), t('the application')]
+    .map(capitalised)
+    .find((words) => sentence.startsWith(words));
+  return subject
+    ? name + sentence.slice(subject.length)
+    : t(
+        '{0}: {1}',
+        name,
+        sentence.replace(/^(?:An?|The) /, (article) => article.toLowerCase()),
+      );
+}
 
 /** Names a client, unless its log is the only one. */
 export const whichClientText = (client: ClientLog | undefined, cluster: Cluster): string | undefined =>

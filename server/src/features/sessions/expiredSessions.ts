@@ -256,7 +256,9 @@ async function describeLast(
   );
   const namesOf = (all: readonly Disruption[]): string =>
     formatClientList(all.flatMap(({ client }) => client ?? []));
-  const lost = occasion.every(({ outcome }) => outcome === 'expired')
+  // The failed attempts that follow an expiry are part of the occasion too.
+  const expired = occasion.filter(({ outcome }) => outcome === 'expired');
+  const lost = occasion.every(({ client }) => expired.some((other) => other.client === client))
     ? t('{0} lost their sessions.', namesOf(occasion))
     : t('{0} lost their connections.', namesOf(occasion));
   const opening = seen.length > 0 ? seen : [lost];

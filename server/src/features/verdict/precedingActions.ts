@@ -63,7 +63,7 @@ export function nameActions(
     const { onset, sudden, otherServer } = first.fault;
     const isStop = sudden === 'stop' && stopsZooKeeper(first.action.what);
     const words = orderText(
-      subjectText(otherServer),
+      otherServer && nameOf(otherServer),
       onset,
       first.action,
       deedText(first.action, what, where),
@@ -104,8 +104,7 @@ export const lineOfAction = ({ uri, line, at, hostName, message }: Action): Inci
   text: message.slice(0, MAX_TEXT_LENGTH),
 });
 
-const subjectText = (server: ServerName | undefined): string =>
-  server ? t('The outage of {0}', serverName({ node: server.node, myid: server.myid })) : t('It');
+const nameOf = ({ node, myid }: ServerName): string => serverName({ node, myid });
 
 function deedText(action: Action, what: string, where: string): string {
   const [{ kind }, by] = [action, actorOf(action)];
@@ -117,33 +116,27 @@ function deedText(action: Action, what: string, where: string): string {
     : t('{0} ran {1} on {2}', by, what, where);
 }
 
-/** Says "after" only if both times are known closely enough to show that order. */
-function orderText(subject: string, { from, to }: Onset, { at }: Action, deed: string): string {
+/** Says "before" only if both times are known closely enough to show that order. */
+function orderText(server: string | undefined, { from, to }: Onset, { at }: Action, deed: string): string {
   const latest = at % SECOND_MS === 0 ? at + SECOND_MS : at;
-  if (from === to && latest === at && from - at >= MIN_LEAD_MS)
-    return t('{0} began {1} after {2}.', subject, formatDuration(from - at), deed);
-  const boundMs = Math.max(to - at, latest - from, SLACK_MS);
-  return t(
-    '{0} began within {1} of when {2}.',
-    subject,
-    formatDuration(Math.ceil(boundMs / 100) * 100),
-    deed,
-  );
+  const bound = formatDuration(Math.ceil(Math.max(to - at, latest - from, SLACK_MS) / 100) * 100);
+  if (from - latest < MIN_LEAD_MS)
+    return server
+      ? t("{0}, within {1} of {2}'s outage.", deed, bound, server)
+      : t('{0} at about the same time (±{1}).', deed, bound);
+  const lead = from === to && latest === at ? formatDuration(from - at) : t('at most {0}', bound);
+  return server
+    ? t("{0}, {1} before {2}'s outage.", deed, lead, server)
+    : t('{0}, {1} before this began.', deed, lead);
 }
 
 function nameEdit({ action, path, start }: Edit, server: ServerName | undefined): NamedAction {
   const [{ hostName, at }, by] = [action, actorOf(action)];
   const [file, lead] = [quoteLog(path), formatDuration(start.at - at)];
+  const edited = t('{0} edited {1} on {2}, {3} earlier.', by, file, hostName, lead);
   const words = server
-    ? t(
-        'This was the first start of {4} since {0} edited {1} on {2}, {3} earlier.',
-        by,
-        file,
-        hostName,
-        lead,
-        serverName({ node: server.node, myid: server.myid }),
-      )
-    : t('This was its first start since {0} edited {1} on {2}, {3} earlier.', by, file, hostName, lead);
+    ? t("{0} This was {1}'s first start since.", edited, nameOf(server))
+    : t('{0} This was the first start since.', edited);
   return {
     action: { form: 'first-start', words, hosts: [hostName], lines: [lineOfAction(action)] },
     check: t('Compare {0} on {1} with its earlier version.', file, hostName),

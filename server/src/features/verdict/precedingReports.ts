@@ -16,7 +16,7 @@ import type { Masker } from '../text/masker.ts';
 import { shortened } from '../text/shortened.ts';
 import { clientIn, type Finding } from './faults.ts';
 
-const MAX_QUOTE_LENGTH = 80;
+const MAX_QUOTE_LENGTH = 135;
 
 export const lineOfReport = (report: Report, mask: Masker): IncidentLine => ({
   uri: report.file.uri,
@@ -57,13 +57,15 @@ export function nameReport(
     only(reports.filter((other) => isNotable(other) && isWithin(other, from - LEAD_MS, to + SLACK_MS)));
   if (!report || (!outage && isOn(report, finding.cause.at))) return [];
   const line = lineOfReport(report, mask);
-  const quote = quoteLog(shortened(line.text, MAX_QUOTE_LENGTH));
-  const words = outage
-    ? t(
-        'As {0} went down, Kubernetes reported {1}.',
-        serverName({ node: outage.node, myid: outage.myid }),
-        quote,
-      )
-    : t('At about that time, Kubernetes reported {0} for its pod.', quote);
+  const quote = (text: string): string => quoteLog(shortened(text, MAX_QUOTE_LENGTH));
+  const server = outage && serverName({ node: outage.node, myid: outage.myid });
+  // What kept the pod down says more than what stopped it.
+  const later = reports.find((other) => other !== report && isOn(other, behind?.cause.at));
+  const quotes = later
+    ? t('{0} and {1}', quote(mask(report.event.reason)), quote(lineOfReport(later, mask).text))
+    : quote(line.text);
+  const words = server
+    ? t('For {0}, Kubernetes reported {1}.', server, quotes)
+    : t('Kubernetes reported {0} for its pod at about that time.', quotes);
   return [{ form: 'just-before', words, hosts: [objectOf(report)], lines: [line] }];
 }

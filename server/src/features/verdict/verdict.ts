@@ -19,7 +19,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { prepareProblems } from '../incidents/problems.ts';
 import { toProtocolIncident } from '../incidents/protocolIncident.ts';
-import { isWorthNaming } from '../sessions/clientFailures.ts';
+import { isWorthNaming, withClientName } from '../sessions/clientFailures.ts';
 import { maskerOf } from '../text/masker.ts';
 import { clientIn, type Fault, faultsOf, type Finding, troublesOf } from './faults.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
@@ -109,7 +109,7 @@ function headlineOf(finding: Finding, { cluster }: ClusterIncidents): string {
   if (covers) return 'planned' in finding ? sentences(first, ...covers) : headline;
   const client = clientIn(finding, cluster);
   const isNameMissing = client && finding.subject === client.name && !first.includes(client.name);
-  return isNameMissing && isWorthNaming(client, cluster) ? t('{0}: {1}', client.name, first) : first;
+  return isNameMissing && isWorthNaming(client, cluster) ? withClientName(first, client.name) : first;
 }
 
 /** An outage states its own effect on writes. For a fault that is set up wrongly or lost data, a quorum is no answer. */
@@ -147,7 +147,10 @@ function stateDuring(span: Span, history: History): FindingVerdict['state'] {
   if (stopped.length > 0) {
     const stoppedMs = stopped.reduce((sum, { from, to }) => sum + to - from, 0);
     const lengths = [Math.max(100, stoppedMs), span.to - span.from].map(formatDuration);
-    return { writes: 'no', words: t('ZooKeeper accepted no writes for {0} of these {1}.', ...lengths) };
+    return {
+      writes: 'no',
+      words: t('ZooKeeper accepted no writes for part of that time ({0} of {1}).', ...lengths),
+    };
   }
   return phases[0]?.witness?.period?.role === 'standalone'
     ? { writes: 'yes', words: t('The standalone ZooKeeper server was running.') }

@@ -92,7 +92,7 @@ export const OPERATIONS: readonly Operation[] = [
   {
     frame: /\.Leader\.(?:getEpochToPropose|waitFor(?:Epoch|NewLeader)Ack)/,
     actor: 'leader',
-    verbPhrase: 'could not begin to lead',
+    verbPhrase: 'could not take over as leader',
   },
   { frame: /\.LearnerHandler[.$]/, actor: 'leader', verbPhrase: 'lost a connection on its quorum port' },
   { frame: /\.Leader\.lead/, actor: 'leader', verbPhrase: 'stopped leading' },

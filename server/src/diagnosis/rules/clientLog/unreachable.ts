@@ -31,7 +31,7 @@ export const clientUnreachable: Rule = {
       label: t('Server not reached'),
       text:
         first.how === 'timeout'
-          ? t('its attempts on {0} timed out', targets)
+          ? t('connecting to {0} timed out', targets)
           : t('it could not reach {0}', targets),
       detail: isKnownAddress
         ? t(

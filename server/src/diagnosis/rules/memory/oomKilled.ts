@@ -22,8 +22,8 @@ export const oomKilled: Rule = {
     const limit = pod?.memoryLimit;
     return {
       label: pod ? 'OOMKilled' : t('OOM killer'),
-      verbPhrase: t('was killed by the OOM killer for lack of memory'),
-      verbPhraseForAll: () => t('were killed by the OOM killer for lack of memory'),
+      verbPhrase: t('was killed by the OOM killer (out of memory)'),
+      verbPhraseForAll: () => t('were killed by the OOM killer (out of memory)'),
       ...restartCountDetail(report),
       ...(!report.isAboutZooKeeper && {
         detail: t('The kernel names only a Java process, and not which one.'),

@@ -79,7 +79,7 @@ export const clientFrozen: Rule = {
         label: t('Noticed late'),
         text: line.ms
           ? t('the client reported {0} without an answer', formatDuration(line.ms))
-          : t('the client learned of it right after its connection closed'),
+          : t('even an immediate reconnect came too late'),
         suspects: t('a pause of the client or its host, or a network fault'),
       },
       servers: [],
