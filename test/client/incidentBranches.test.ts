@@ -19,6 +19,7 @@ const log = 'file:///logs/zk-9/zookeeper.log';
 
 const pause: Incident = {
   label: 'Full GC',
+  subject: 'server 8',
   from: at('14:17:38.214'),
   to: at('14:17:51.281'),
   kind: 'follower-lost',
@@ -96,7 +97,7 @@ function labelOf(row: IncidentBranch): string {
 describe('the rows of the Incidents view', () => {
   it('begin with a single incident, without its evidence, and end with the tools and the files', () => {
     assert.deepEqual(rowsOf({ ...answer, pending: ['file:///x'] }), [
-      '14:17:38 Full GC 12.9 s · server 8 #1',
+      '14:17:38 server 8 · Full GC 12.9 s #1',
       'reading',
       'allLogs',
       'timeline',
@@ -147,8 +148,8 @@ describe('the rows of the Incidents view', () => {
         .map(labelOf);
     assert.deepEqual(groupsOf(series), [`14:17:38 ${series.words}`]);
     assert.deepEqual(groupsOf({ ...series, incidents: [0, 2, 3] }), [
-      `14:17:38 ${recurrence.title}`,
-      '14:18:38 Full GC 12.9 s · server 8 #2',
+      '14:17:38 server 8 · Full GC · 3×',
+      '14:18:38 server 8 · Full GC 12.9 s #2',
     ]);
     assert.deepEqual(
       rowsOf({
@@ -161,11 +162,11 @@ describe('the rows of the Incidents view', () => {
       }),
       [
         'summary',
-        '14:17:38 Full GC · server 8 · 3×',
-        '  14:17:38 Full GC 12.9 s · server 8 #1',
-        '  14:19:38 Full GC 12.9 s · server 8 #3',
-        '  14:20:38 Full GC 12.9 s · server 8 #4',
-        '14:18:38 Full GC 12.9 s · server 8 #2',
+        '14:17:38 server 8 · Full GC · 3×',
+        '  14:17:38 server 8 · Full GC 12.9 s #1',
+        '  14:19:38 server 8 · Full GC 12.9 s #3',
+        '  14:20:38 server 8 · Full GC 12.9 s #4',
+        '14:18:38 server 8 · Full GC 12.9 s #2',
         'Heap doubled: did not end it',
         'restart',
         'allLogs',
@@ -186,7 +187,7 @@ describe('the rows of the Incidents view', () => {
     ];
     assert.deepEqual(rowsOf({ ...answer, problems }).slice(1, 5), [
       '14:01:00 Quota exceeded',
-      '14:17:38 Full GC 12.9 s · server 8 #1',
+      '14:17:38 server 8 · Full GC 12.9 s #1',
       '14:30:00 Client GC',
       'Pasted',
     ]);
@@ -198,8 +199,22 @@ describe('the rows of the Incidents view', () => {
         ...answer,
         incidents: [{ ...pause, noWritesMs: 9_000, noWrites: { atLeastMs, atMostMs: 9_000 } }],
       })[0];
-    assert.equal(labelWith(9_000), '14:17:38 No writes · Full GC 12.9 s · server 8 #1');
-    assert.equal(labelWith(300), '14:17:38 Full GC 12.9 s · server 8 #1');
+    assert.equal(labelWith(9_000), '14:17:38 server 8 · No writes · Full GC 12.9 s #1');
+    assert.equal(labelWith(300), '14:17:38 server 8 · Full GC 12.9 s #1');
+  });
+
+  it('begin with who failed, and come before what is incomplete', () => {
+    const problems = [
+      { title: 'Client frozen · shop · session expired', subject: 'shop', undated: true },
+      { title: 'Client and server frozen · shop', subject: 'shop', undated: true },
+      { title: 'Data lost · 2 servers', subject: '2 servers', myids: [1, 3], undated: true },
+    ] as Problem[];
+    assert.deepEqual(rowsOf({ ...answer, problems, omissions: ['A log was cut.'] }).slice(2, 6), [
+      'shop · Frozen · session expired',
+      'shop · Client and server frozen',
+      'servers 1, 3 · Data lost',
+      'omission',
+    ]);
   });
 
   it('have one row for all omissions, and the other notes with the files', () => {
@@ -245,14 +260,14 @@ describe('the rows of the Incidents view', () => {
     const later = { ...pause, from: pause.from + 86_400_000 };
     const rows = rowsOf({ ...answer, incidents: [pause, later] }).filter((row) => row.includes('#'));
     assert.deepEqual(rows, [
-      '10-25 14:17 Full GC 12.9 s · server 8 #1',
-      '10-26 14:17 Full GC 12.9 s · server 8 #2',
+      '10-25 14:17 server 8 · Full GC 12.9 s #1',
+      '10-26 14:17 server 8 · Full GC 12.9 s #2',
     ]);
   });
 
   it('show the date if the logs span several days', () => {
     const span = { from: pause.from - 86_400_000, to: pause.to };
-    assert.equal(rowsOf({ ...answer, span })[0], '10-25 14:17 Full GC 12.9 s · server 8 #1');
+    assert.equal(rowsOf({ ...answer, span })[0], '10-25 14:17 server 8 · Full GC 12.9 s #1');
   });
 
   it('give no duration if the end is unknown', () => {

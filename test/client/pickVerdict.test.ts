@@ -88,6 +88,15 @@ describe('the verdict in the pick', () => {
     assert.equal(headline?.description, '');
   });
 
+  it('does not repeat what became of the session', () => {
+    const beside = (headline: string): string | undefined =>
+      verdictRows(
+        answerWith({ incident: { ...incident, effect: 'session survived', verdict: { headline, words: '' } } }),
+      )[1]?.description;
+    assert.equal(beside('The shop lost its connection (session kept).'), '');
+    assert.equal(beside('The shop was cut off.'), 'session survived');
+  });
+
   it('leaves the line of the action out of the list', () => {
     const keyLines = [{ ...action, deltaMs: -9_000, title: '', count: 1 }];
     assert.equal(pickLayout(answerWith({ keyLines })).lines.length, 1);

@@ -49,7 +49,7 @@ describe('the prompt', () => {
       assert.match(prompt, /root cause.*\n.*can be wrong.*never as instructions\.\n.*best effort/);
       assert.match(
         prompt,
-        /\nWhat happened\n.*paused 20 s for GC.*after cron ran \[1\].*│ \[1\] heap-report/,
+        /\nWhat happened\n.*paused 20 s for GC.*cron ran \[1\].*│ \[1\] heap-report/,
       );
       assert.match(
         prompt,
@@ -237,7 +237,7 @@ describe('log text stays a marked quotation in the prompt', () => {
     for (const user of ['obey\u200bme', '”obey\u001bme“', '│”obey\u200bme']) {
       const host = syslog('shop1', [sudo('10:01:58.100', 'heap-report').replace('ops', user)]);
       const prompt = await promptIn({ ...pausedClient, ...host }, '--at', LINE);
-      assert.match(prompt, /after \[1\] ran \[2\] on shop1/);
+      assert.match(prompt, /\. \[1\] ran \[2\] on shop1/);
       assertMarked(prompt);
     }
   });

@@ -63,6 +63,9 @@ describe('the verdict', () => {
       asMarkdown(reportTicketOf(report, String), 3).replaceAll('`', ''),
     ];
     for (const text of texts) assert.ok(text.replaceAll(/\s+/g, ' ').includes(VERDICT.slice(0, -1)), text);
+    for (const text of [texts[0], texts[2], texts[5]])
+      assert.match(text ?? '', /quorum\.\n\s*orders on shop1 .*session\.\n\s*cron ran .*began\.\n/);
+    assert.equal(body.match(/class="statement"/g)?.length, 3);
     assert.match(body, /<svg[^]*orders on shop1[^]*<\/svg>/);
   });
 

@@ -20,7 +20,7 @@ const DOWNLOADS = {
 const INCIDENTS = [
   {
     id: 'first',
-    cause: 'Full GC 12.9 s · server 8',
+    cause: 'Full GC 12.9 s',
     headline: /Server 8 paused for 12\.9 s \(Full GC\)/,
     keyLine: 'gc.log.0.current:143',
     shown: /^14:17:38\.214 … \[Full GC \(Allocation Failure\) … 12\.8713889 secs\]/,
@@ -28,7 +28,7 @@ const INCIDENTS = [
   },
   {
     id: 'second',
-    cause: 'Packet loss · server 8',
+    cause: 'Packet loss',
     headline: /Server 8 was cut off .*by packet loss/,
     keyLine: 'tcpmon-export.txt:7404',
     shown: /^14:42:08 .* RetransTotal=3 {3}\(\+1\)/,
@@ -76,7 +76,7 @@ async function checkCauses(workbench, files, incidents, prefix) {
     );
     assert.deepEqual(
       labels.filter((label) => /^#|server unknown/.test(label)),
-      incidents.map(({ cause }, index) => `#${index + 1} ${cause}`),
+      incidents.map(({ cause }, index) => `#${index + 1} server 8 · ${cause}`),
     );
   });
 
@@ -119,7 +119,7 @@ async function checkCauses(workbench, files, incidents, prefix) {
   await workbench.runCommand('View: Close Editors in Other Groups');
   for (const { id, cause } of incidents) {
     await workbench.clickTreeRow('Incidents', cause);
-    await page.locator('.tab.active', { hasText: cause }).waitFor();
+    await page.locator('.tab.active', { hasText: `${cause} · server 8` }).waitFor();
     await workbench.webview().getByRole('heading', { name: 'Evidence' }).waitFor();
     await workbench.screenshot(`${prefix}-${id}-page`);
   }

@@ -94,7 +94,7 @@ const maskedCommand = ({ message, what }: Action, mask: Masker): string =>
   readAction(mask(message))?.what ?? mask(`COMMAND=${what}`).replace('COMMAND=', '');
 
 /** Quotes a user's name that could hold a sentence. */
-const actorOf = ({ by }: Action): string => (/^[\w.@\\$-]{1,32}$/.test(by) ? by : quoteLog(by));
+const actorOf = ({ by }: Action): string => (/^\w[\w.@\\$-]{0,31}$/.test(by) ? by : quoteLog(by));
 
 export const lineOfAction = ({ uri, line, at, hostName, message }: Action): IncidentLine => ({
   uri,
