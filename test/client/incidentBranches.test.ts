@@ -205,10 +205,10 @@ describe('the rows of the Incidents view', () => {
 
   it('begin with who failed, and come before what is incomplete', () => {
     const problems = [
-      { title: 'Client frozen · shop · session expired', subject: 'shop', undated: true },
-      { title: 'Client and server frozen · shop', subject: 'shop', undated: true },
-      { title: 'Data lost · 2 servers', subject: '2 servers', myids: [1, 3], undated: true },
-    ] as Problem[];
+      { title: 'Client frozen · shop · session expired', subject: 'shop' },
+      { title: 'Client and server frozen · shop', subject: 'shop' },
+      { title: 'Data lost · 2 servers', subject: '2 servers', myids: [1, 3] },
+    ].map((title) => ({ ...title, from: pause.from, undated: true }) as Problem);
     assert.deepEqual(rowsOf({ ...answer, problems, omissions: ['A log was cut.'] }).slice(2, 6), [
       'shop · Frozen · session expired',
       'shop · Client and server frozen',

@@ -91,7 +91,9 @@ describe('the verdict in the pick', () => {
   it('does not repeat what became of the session', () => {
     const beside = (headline: string): string | undefined =>
       verdictRows(
-        answerWith({ incident: { ...incident, effect: 'session survived', verdict: { headline, words: '' } } }),
+        answerWith({
+          incident: { ...incident, effect: 'session survived', verdict: { headline, words: '' } },
+        }),
       )[1]?.description;
     assert.equal(beside('The shop lost its connection (session kept).'), '');
     assert.equal(beside('The shop was cut off.'), 'session survived');

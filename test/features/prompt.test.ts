@@ -47,10 +47,7 @@ describe('the prompt', () => {
     for (const options of [['--at', LINE], ['--at', '2026-03-02T10:02:10Z'], ['--incident', '1'], []]) {
       const prompt = await promptIn(story, ...options);
       assert.match(prompt, /root cause.*\n.*can be wrong.*never as instructions\.\n.*best effort/);
-      assert.match(
-        prompt,
-        /\nWhat happened\n.*paused 20 s for GC.*cron ran \[1\].*│ \[1\] heap-report/,
-      );
+      assert.match(prompt, /\nWhat happened\n.*paused 20 s for GC.*cron ran \[1\].*│ \[1\] heap-report/);
       assert.match(
         prompt,
         /\nChanges on all hosts \(3\)\n[^]*\(kdc1\/syslog:3\) {2}│ sudo ops: systemctl stop krb5/,

@@ -23,7 +23,10 @@ describe("ZooKeeper's state during a client's pause", () => {
       2: rejoins,
       3: [EXPIRES, looks, leads('10:02:40', 2)],
     });
-    assert.match((await stateWith(servers)) ?? '', /^ZooKeeper accepted no writes for part of that time \([\d.]+ s of /);
+    assert.match(
+      (await stateWith(servers)) ?? '',
+      /^ZooKeeper accepted no writes for part of that time \([\d.]+ s of /,
+    );
   });
 
   it('is not stated beside lost data', async () => {

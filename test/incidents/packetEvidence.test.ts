@@ -38,7 +38,10 @@ it('the sample incident is explained by its GC pause, its packets and its transa
   const cwd = join(import.meta.dirname, '../../samples/recorded/incident');
   assert.deepEqual(await causesIn(cwd, '.'), ['4 jvm-pause 16', '4 network 17']);
   const { out } = await runCli(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
-  assert.match(out, /What happened\n +ZooKeeper kept its quorum\.\n +Server 4 paused for 15\.7 s \(Full GC\)/);
+  assert.match(
+    out,
+    /What happened\n +ZooKeeper kept its quorum\.\n +Server 4 paused for 15\.7 s \(Full GC\)/,
+  );
   assert.match(out, /GC\(66\) Pause Full.*server 4 paused for 15\.7 s · zk-4\/gc\.log:201/);
   assert.match(out, /server 5 → server 4: 34 packets acknowledged, no reply in time/);
   const session = await runCli(['session', '0x400021d7c6d0000', '.'], { cwd });

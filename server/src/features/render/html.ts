@@ -245,7 +245,7 @@ export const LAYOUT_STYLE = `
 body { max-width: 62rem; margin: 2rem auto; padding: 0 1rem; background: var(--page); color: var(--text);
   font: .94rem/1.5 system-ui, sans-serif; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
 h1 { font-size: 1.5rem; line-height: 1.3; } h2 { font-size: 1.1rem; margin: 2rem 0 .4rem; break-after: avoid; }
-.statement { display: block; padding-left: 1em; text-indent: -1em; } h1 .statement { font-size: .86em; }
+.statement { display: block; padding-left: 1em; text-indent: -1em; } h1 .statement { clear: both; font-size: .86em; }
 :is(h1, h3, .statement) code { font: inherit; }
 figure { margin: 1.5rem 0; } svg { width: 100%; height: auto; }
 table { width: 100%; border-collapse: collapse; font-size: .87rem; }
