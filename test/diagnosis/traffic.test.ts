@@ -83,6 +83,23 @@ describe('the traffic in tcpmon data', () => {
       'network/packet-loss, 3>1 unknown, 1>3 unknown',
     ));
 
+  it("rules out a dead host without its log only if the leader at once times out on that server's next connection", async () => {
+    const timesOut = (time: string, myid: number): string =>
+      `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${TIMED_OUT}
+${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
+    const causeAfter = async (...later: string[]): Promise<string | undefined> => {
+      const files = {
+        ...filesWith(retransmits, undefined),
+        ...ensemble({ 3: [timesOut('10:01:10', 1), ...later] }),
+      };
+      const ofLeader = Object.entries(files).filter(([name]) => name.startsWith('zk-3'));
+      return (await diagnose(Object.fromEntries(ofLeader))).incidents[0]?.outages[0]?.fault?.id;
+    };
+    assert.equal(await causeAfter(timesOut('10:01:23', 1)), 'network/packet-loss');
+    for (const later of [[], [timesOut('10:01:23', 2)], [timesOut('10:01:45', 1)]])
+      assert.equal(await causeAfter(...later), 'network/host-unreachable');
+  });
+
   it('shows a delay if Rtt rises', () =>
     checkDiagnosis(
       'network/delay',
