@@ -24,7 +24,11 @@ export async function compare(cases: readonly Case[], dist: string, commit: stri
   const other = buildCommit(commit);
   const before = new Map<Case, string>();
   await visitCases(cases, join(other, 'dist'), async (each, product) => {
-    const saved = join(other, 'answers', fingerprintOf(each.truth, product));
+    const saved = join(
+      other,
+      'answers',
+      fingerprintOf(product.folder, [each.truth, commandsOf(each.truth, product)]),
+    );
     if (!existsSync(saved)) write(saved, await transcriptOf(each.truth, product));
     before.set(each, readFileSync(saved, 'utf8'));
   });
@@ -55,7 +59,7 @@ export async function compare(cases: readonly Case[], dist: string, commit: stri
   return changed;
 }
 
-function write(path: string, text: string): void {
+export function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
 }
@@ -85,11 +89,11 @@ async function transcriptOf(truth: Truth, product: Product): Promise<string> {
   return text.replaceAll(dirname(product.folder), '');
 }
 
-/** Hashes all that a transcript depends on, apart from the build. */
-function fingerprintOf(truth: Truth, product: Product): string {
-  const hash = createHash('sha1').update(JSON.stringify([truth, commandsOf(truth, product)]));
-  for (const name of readdirSync(product.folder, { recursive: true, encoding: 'utf8' }).sort()) {
-    const path = join(product.folder, name);
+/** Hashes all that an answer depends on, apart from the build: the logs, and how it was asked for. */
+export function fingerprintOf(folder: string, question: unknown): string {
+  const hash = createHash('sha1').update(JSON.stringify(question));
+  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
+    const path = join(folder, name);
     if (statSync(path).isFile()) hash.update(name).update(readFileSync(path));
   }
   return hash.digest('hex');

@@ -21,7 +21,7 @@ export interface Output {
  */
 const COMMANDS_PER_PROCESS = 120;
 /** Fewer GCs and less compiling save a quarter of the time of small cases. Later Nodes lack the last flag. */
-const V8_FLAGS = [
+export const V8_FLAGS = [
   '--min-semi-space-size=64',
   '--max-semi-space-size=128',
   ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : []),

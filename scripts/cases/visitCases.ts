@@ -8,10 +8,10 @@ import { Terminal } from './terminal.ts';
 const MAX_PROCESSES = 8;
 
 /** Calls `visit` for each case, one per core, in a temporary folder whose name gives nothing away. */
-export async function visitCases(
-  cases: readonly Case[],
+export async function visitCases<Each extends Case>(
+  cases: readonly Each[],
   dist: string,
-  visit: (each: Case, product: Product) => Promise<void>,
+  visit: (each: Each, product: Product) => Promise<void>,
 ): Promise<void> {
   const queue = cases.entries();
   const work = async (): Promise<void> => {

@@ -2,15 +2,19 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import { collected, COLLECTORS, type FormName, type ProgramLog } from '../support/collectors.ts';
+import {
+  collected,
+  COLLECTORS,
+  type FormName,
+  mainLogsIn,
+  type ProgramLog,
+} from '../../scripts/cases/collectors.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { withRecording } from '../support/recordings.ts';
 import { runCli } from '../support/terminal.ts';
-import { linesIn, someRecordings } from './collected.ts';
+import { someRecordings } from './collected.ts';
 
 const SEED = process.env['SEED'] ?? '1';
-const MAIN_LOG =
-  /\/(zookeeper)(?:\.log|-.*-server-.*\.out)$|\/(kafka)\/logs\/server\.log$|\/(hbase)-[^/]*\.log$/;
 
 /** Picks some items by the seed and a key. */
 function some<Item>(items: readonly Item[], count: number, keyOf: (item: Item) => string): Item[] {
@@ -22,13 +26,6 @@ function some<Item>(items: readonly Item[], count: number, keyOf: (item: Item) =
     .toSorted((a, b) => rank(a).localeCompare(rank(b)))
     .slice(0, process.env['CASES'] ? Infinity : count);
 }
-
-const logsIn = (folder: string): ProgramLog[] =>
-  linesIn(folder, MAIN_LOG).map(([path, lines]) => ({
-    host: path.split('/')[0] ?? '',
-    program: MAIN_LOG.exec(path)?.slice(1).find(Boolean) ?? '',
-    lines: lines.map((line) => line.trimEnd()),
-  }));
 
 /** Lists the servers and findings, with the hosts that their names point at. */
 async function answerOf(form: FormName, logs: readonly ProgramLog[]): Promise<string[]> {
@@ -62,7 +59,7 @@ describe("a collector's form changes no server, finding or host", () => {
   for (const recording of [...pick('faults', /./), ...pick('sites', /kafka-2\.8|hbase-rs|hbase-quorum/)])
     it(recording.name, () =>
       withRecording(recording, async (folder) => {
-        const logs = logsIn(folder);
+        const logs = mainLogsIn(folder);
         const expected = await answerOf('plain', logs);
         assert.ok(expected.some((row) => row.startsWith('server')));
         for (const form of some(COLLECTORS, 6, (name) => recording.name + name))

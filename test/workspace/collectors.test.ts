@@ -15,7 +15,7 @@ import {
   SECOND_SESSION,
   serversWithSessions,
 } from '../support/clientLogs.ts';
-import { collected, COLLECTORS, type ProgramLog } from '../support/collectors.ts';
+import { collected, COLLECTORS, type ProgramLog } from '../../scripts/cases/collectors.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { tarball } from '../support/tarball.ts';
 import { runCli } from '../support/terminal.ts';
@@ -219,6 +219,15 @@ describe('what earlier releases stored', () => {
       const snapshot = await snapshotOf(EXPORT, { zones: [{ pattern, value: '+02:00' }] });
       assert.equal((await snapshot.dateOtherLogs())[0]?.clock.zone.name, '+02:00');
     });
+
+  it("a filter and an assignment by host apply in rsyslog's JSON, which is now split by program", async () => {
+    const snapshot = await snapshotOf(collected('rsyslog as JSON', [...SERVERS, ...BROKERS]), {
+      servers: [{ pattern: 'all.json!/coord-0/zookeeper.log', value: '9' }],
+    });
+    const logs = [snapshot.logs[0]?.uri.replace(/#.*/, '#coord-0') ?? ''];
+    const { rows, sources } = await allLogs(snapshot, { filter: { logs } });
+    assert.deepEqual([...new Set(rows.map(({ source }) => sources[source]?.server))], ['9']);
+  });
 
   it("a note in Compose's output, which was converted like a table, finds its line", async () => {
     const files = Object.fromEntries(collected('Compose', BROKERS));

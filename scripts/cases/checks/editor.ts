@@ -1,9 +1,9 @@
-import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createMessageConnection, type MessageConnection, type Position } from 'vscode-languageserver/node';
+import type { MessageConnection, Position } from 'vscode-languageserver/node';
 import { uriOfFile } from '../../../server/src/files/fileUris.ts';
 import type { Correlation } from '../../../server/src/protocol/correlation.ts';
+import { LanguageServer } from '../languageServer.ts';
 import type { Product } from '../product.ts';
 import { type Failures, incomplete, matchPatterns, type Patterns, wrong } from './failure.ts';
 
@@ -33,27 +33,17 @@ async function askAt<Answer>(
   const line = number ? number - 1 : lines.findIndex((each) => each.includes(on));
   const column = lines[line]?.indexOf(on) ?? -1;
   if (column < 0) throw new Error(`${file} does not have "${on}"`);
-  const child = spawn(process.execPath, [join(dist, 'server.js'), '--stdio'], {
-    env: { ...process.env, TZ: 'UTC' },
-    timeout: 120_000,
-  });
-  const server = createMessageConnection(child.stdout, child.stdin);
-  server.onRequest(() => null);
-  server.onClose(() => server.dispose());
-  server.listen();
+  const editor = new LanguageServer(dist);
   try {
     const uri = uriOfFile(join(folder, file));
-    const workspaceFolders = [{ uri: uriOfFile(folder), name: 'logs' }];
-    await server.sendRequest('initialize', { processId: process.pid, workspaceFolders, capabilities: {} });
-    await server.sendNotification('initialized', {});
+    const server = await editor.open(folder);
     const languageId = file.endsWith('.md') ? 'markdown' : 'log';
     await server.sendNotification('textDocument/didOpen', {
       textDocument: { uri, languageId, version: 1, text },
     });
     return await ask(server, uri, { line, character: column + Math.floor(on.length / 2) });
   } finally {
-    server.dispose();
-    child.kill();
+    editor.close();
   }
 }
 

@@ -1,5 +1,8 @@
 // Writes the same lines as each collector would.
 import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { csvFormat } from 'd3-dsv';
 
 /** The log of one program. Its timestamps are taken for UTC. */
 export interface ProgramLog {
@@ -68,15 +71,65 @@ function timeOf(line: string): number | undefined {
   return time === undefined ? undefined : Date.parse(`${day}T${time.replace(',', '.')}Z`);
 }
 
-/** Returns the files by their paths. In a shared one, the programs' lines are in the order of their times. */
-export function collected(form: FormName, logs: readonly ProgramLog[]): Map<string, string> {
+const MAIN_LOG =
+  /\/(zookeeper)(?:\.log|-.*-server-.*\.out)$|\/(kafka)\/logs\/server\.log$|\/(hbase)-[^/]*\.log$/;
+
+/** Reads the main logs of ZooKeeper, Kafka and HBase from a folder that has one folder per host. */
+export const mainLogsIn = (folder: string): ProgramLog[] =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => MAIN_LOG.test(path))
+    .sort()
+    .map((path) => ({
+      host: path.split('/')[0] ?? '',
+      program: MAIN_LOG.exec(path)?.slice(1).find(Boolean) ?? '',
+      lines: readFileSync(join(folder, path), 'latin1')
+        .split(/(?<=\n)/)
+        .map((line) => line.trimEnd()),
+    }));
+
+/** Lists the lines of all programs in the order of their times. */
+function rowsOf(logs: readonly ProgramLog[]): Row[] {
   const start = logs.flatMap(({ lines }) => lines.slice(0, 50).map(timeOf)).find(Boolean) ?? 0;
   const rows = logs.flatMap(({ lines, ...writer }) => {
     let at = lines.map(timeOf).find(Boolean) ?? start;
     return lines.map((text): Row => ({ ...writer, text, at: (at = Math.max(at, (timeOf(text) ?? 0) + 1)) }));
   });
+  return rows.sort((a, b) => a.at - b.at);
+}
+
+/** Returns the files by their paths. */
+export function collected(form: FormName, logs: readonly ProgramLog[]): Map<string, string> {
   const files = new Map<string, string>();
-  for (const [file, line] of rows.sort((a, b) => a.at - b.at).map<ReturnType<Form>>(FORMS[form]))
+  for (const [file, line] of rowsOf(logs).map<ReturnType<Form>>(FORMS[form]))
     files.set(file, `${files.get(file) ?? ''}${line}\n`);
   return files;
+}
+
+const millis = ({ at }: Row): string => new Date(at).toISOString();
+
+/** The columns of the CSV that a log platform exports. */
+export const EXPORTS = {
+  Kibana: (row) => ({
+    '@timestamp': millis(row),
+    'kubernetes.pod.name': row.host,
+    'kubernetes.container.name': row.program,
+    message: row.text,
+  }),
+  Splunk: (row) => ({
+    _raw: row.text,
+    _time: millis(row),
+    host: row.host,
+    source: `/var/log/${row.program}/${row.program}.log`,
+  }),
+} satisfies Record<string, (row: Row) => object>;
+
+/** Returns an export, newest line first. Each host also runs a proxy, so that it has several programs. */
+export function exported(columns: (row: Row) => object, logs: readonly ProgramLog[]): Map<string, string> {
+  const rows = rowsOf(logs).flatMap((row, index) =>
+    index % 20 > 0
+      ? row
+      : [row, { ...row, program: 'proxy', text: `[${millis(row)}] "GET /metrics HTTP/1.1" 200 ${index}` }],
+  );
+  return new Map([['export.csv', `${csvFormat(rows.reverse().map(columns))}\n`]]);
 }
