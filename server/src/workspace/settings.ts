@@ -110,24 +110,30 @@ export function settingFor<Value>(
   return best;
 }
 
-type NamedFile = Pick<LogFile, 'uri' | 'path' | 'stated' | 'sharedFile'>;
+export type NamedFile = Pick<LogFile, 'uri' | 'path' | 'stated' | 'sharedFile'>;
+
+/** Returns the path that a log in a shared file has if its host runs only one program. Any other keeps its own. */
+export function hostPathOf({ uri, path = uri, stated, sharedFile }: NamedFile): string {
+  const file = sharedFile?.();
+  return file ? `${file.path ?? file.uri}!/${stated?.host}/zookeeper.log` : path;
+}
 
 /**
- * Finds the setting of a log. One in a shared file also has the setting of that file, and that of the path which its
- * host has if it runs only one program. The rules are those of {@link settingFor}.
+ * Finds the setting of a log. One in a shared file also has the setting of that file, and that of its
+ * {@link hostPathOf}. The rules are those of {@link settingFor}.
  */
 export function settingOfLog<Value>(
   settings: readonly NodeSetting<Value>[],
-  { uri, path = uri, stated, sharedFile }: NamedFile,
+  log: NamedFile,
   node: string | undefined,
 ): NodeSetting<Value> | undefined {
-  const own = settingFor(settings, path, node);
-  const file = sharedFile?.();
+  const own = settingFor(settings, log.path ?? log.uri, node);
+  const file = log.sharedFile?.();
   if (!file || (own && !own.pattern.includes('*'))) return own;
   const exact = settings.filter(({ pattern }) => !pattern.includes('*'));
   const filePath = file.path ?? file.uri;
   return (
-    settingFor(exact, `${filePath}!/${stated?.host}/zookeeper.log`, undefined) ??
+    settingFor(exact, hostPathOf(log), undefined) ??
     settingFor(exact, filePath, undefined) ??
     (own?.pattern === '*' ? undefined : own) ??
     settingFor(settings, filePath, undefined)

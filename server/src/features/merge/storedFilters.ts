@@ -70,10 +70,17 @@ export function namesLog(uris: readonly string[], uri: string, lines: readonly s
   return [uri, fileOf(uri), former].some((name) => uris.includes(name));
 }
 
-/** Replaces the URI of a host in an export by those of its programs, which used to be one log. */
+/** Replaces the URI of a host in an export or a syslog by those of its programs, which used to be one log. */
 export const withSplitLogs = (stored: readonly string[] = [], present: readonly string[]): string[] =>
   stored.flatMap((uri) =>
-    present.includes(uri) ? uri : [uri, ...present.filter((other) => other.startsWith(`${uri}%2F`))],
+    present.includes(uri)
+      ? uri
+      : [
+          uri,
+          ...present.filter((other) =>
+            ['%2F', '%20'].some((gap) => uri.includes('#') && other.startsWith(uri + gap)),
+          ),
+        ],
   );
 
 /** Whether some URIs may name any record of a log. */

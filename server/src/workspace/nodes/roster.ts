@@ -14,7 +14,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type ApplicationFiles, clientUrisOf } from '../clients/findApplications.ts';
 import { addsNothing, alsoForCopies, type Copies, distinctFiles } from '../copies/distinctLogs.ts';
-import { assignmentOf, type Settings } from '../settings.ts';
+import { assignmentOf, hostPathOf, type NamedFile, type Settings } from '../settings.ts';
 import { type ClusterFile, clusterFilesAmong, listsInNotes } from './clusterFiles.ts';
 import { type Assumption, contradictedAssignments, guessedJoins } from './doubts.ts';
 import { findJvmEvidence } from './jvmEvidence.ts';
@@ -271,10 +271,11 @@ function adoptedStems(logs: readonly LogFile[], copies: Copies): Map<string, str
 
 /** Describes where a file lies, and whose the user says it is. */
 export function placeOf(
-  { uri, path }: Pick<LogFile, 'uri' | 'path'>,
+  file: NamedFile,
   name: string | undefined,
   settings: Settings,
 ): Omit<CollectedFile, 'kind' | 'facts'> {
+  const { uri, path } = file;
   const fileName = basename(path ?? '');
   return {
     uri,
@@ -283,7 +284,9 @@ export function placeOf(
     fileName,
     stem: stemOf({ uri, path }),
     folder: path && join(serverFolderOf(path), sep),
-    assignedTo: assignmentOf({ uri, path }, name, settings),
+    assignedTo:
+      assignmentOf({ uri, path }, name, settings) ??
+      assignmentOf({ uri, path: hostPathOf(file) }, name, settings),
   };
 }
 
