@@ -30,15 +30,15 @@ describe('holding a build against a release', () => {
         { name: 'less', truth, writeTo: writeLess },
       ],
       true,
-    ).filter(({ name }) => ['same@kibana', 'less@cri'].includes(name));
+    ).filter(({ name }) => ['same@kibana', 'less'].includes(name));
     const comparisons = await hold(inputs, dist, release);
     const [less = '', same = ''] = comparisons.map((each) => reportLosses([each], '').text);
     for (const kind of ['server', 'finding', 'note', 'filter', 'setting']) {
       assert.match(same, new RegExp(`^${kind}s +[1-9]\\d* +0 +0$`, 'm'));
-      assert.match(less, new RegExp(`^0.9.0 less@cri ${kind} `, 'm'));
+      assert.match(less, new RegExp(`^0.9.0 less ${kind} `, 'm'));
     }
     for (const name of ['zones', 'clockOffsets', 'servers'])
-      assert.match(less, new RegExp(`cri setting ${name} `));
+      assert.match(less, new RegExp(`less setting ${name} `));
   });
 
   const failed = (after: string[], list = ''): number =>
