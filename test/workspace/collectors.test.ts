@@ -229,6 +229,15 @@ describe('what earlier releases stored', () => {
     assert.deepEqual([...new Set(rows.map(({ source }) => sources[source]?.server))], ['9']);
   });
 
+  it("a filter by a kubelet's folder shows or hides its pod", async () => {
+    const files = collected('CRI', BROKERS);
+    const folder = [...files.keys()][0]?.split('/').at(-3) ?? '';
+    for (const [key, pod] of Object.entries({ servers: 'node-1', notServers: 'node-2' })) {
+      const { rows, sources } = await allLogs(await snapshotOf(files), { filter: { [key]: [folder] } });
+      assert.deepEqual([...new Set(rows.map(({ source }) => sources[source]?.server))], [pod]);
+    }
+  });
+
   it("a note in Compose's output, which was converted like a table, finds its line", async () => {
     const files = Object.fromEntries(collected('Compose', BROKERS));
     assert.equal(await notedLine(files, 'compose.log%21/compose.log#L1', BROKERS[0]?.lines[2] ?? ''), 2);

@@ -25,6 +25,7 @@ import {
   namesLog,
   shownTemplateTest,
   storedTemplateTest,
+  withPodNames,
   withSplitLogs,
 } from './storedFilters.ts';
 import { Tracebacks, type TracedRecord } from './tracebacks.ts';
@@ -50,7 +51,13 @@ export async function withFilter<Result>(
     const evidence = hidesRoutine ? await evidenceLines(snapshot) : [];
     const counted = options.counted && (await countedRecords(options.counted.id, snapshot));
     const uris = logs.map(({ log }) => log.uri);
-    const named = { logs: withSplitLogs(options.logs, uris), notLogs: withSplitLogs(options.notLogs, uris) };
+    const isKnown = (name: string): boolean => logs.some((log) => hasLabelIn([name], log, snapshot));
+    const named = {
+      servers: withPodNames(options.servers, isKnown),
+      notServers: withPodNames(options.notServers, isKnown),
+      logs: withSplitLogs(options.logs, uris),
+      notLogs: withSplitLogs(options.notLogs, uris),
+    };
     filter = new RecordFilter(
       { ...options, ...named, pinned: [...pinned, ...evidence] },
       logs,

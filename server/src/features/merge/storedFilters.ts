@@ -5,6 +5,7 @@ import { fileOf, isRemainder } from '../../files/partAt.ts';
 import type { Dialect } from '../../log/format.ts';
 import { readSyslogEntry } from '../../log/syslogHeader.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
+import { podOfFolder } from '../../workspace/nodes/stated.ts';
 
 /** Builds the test for the records that have one of some templates. */
 export function storedTemplateTest(
@@ -82,6 +83,13 @@ export const withSplitLogs = (stored: readonly string[] = [], present: readonly 
           ),
         ],
   );
+
+/** Replaces the name of a kubelet's folder, after which its logs used to be named, by that of its pod. */
+export const withPodNames = (stored: readonly string[] = [], isKnown: (name: string) => boolean): string[] =>
+  stored.map((name) => {
+    const pod = podOfFolder(name);
+    return pod === undefined || isKnown(name) ? name : pod;
+  });
 
 /** Whether some URIs may name any record of a log. */
 export const mayNameLog = (uris: readonly string[], uri: string): boolean =>

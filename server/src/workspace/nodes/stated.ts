@@ -28,6 +28,9 @@ const DOCKER_FILE = /(\/docker)?(?:\/containers)?(?:\/[\da-f]{64})?\/([\da-f]{12
 /** The start of a path in an archive that was made from the root of a host. */
 const FROM_ROOT = /!\/(?=(?:var|etc|opt|srv|mnt|usr|home|root|export|data\d{0,2}|u\d\d)\/)/g;
 
+/** Returns the pod that a folder of the kubelet is named after. */
+export const podOfFolder = (name: string): string | undefined => POD_FOLDER.exec(`/${name}/container/0`)?.[1];
+
 const withSlashes = (path: string): string => path.replaceAll(sep, '/');
 
 const inContainerPath = cachedByText((path): Stated => {
