@@ -74,6 +74,7 @@ describe('legacy serial and parallel collectors', () => {
     assert.equal(record.endLine, 2);
     assert.equal(iso(record.stamp), '2023-10-24T09:51:04.410Z');
     assert.equal(record.message, 'Whole-heap GC (Allocation Failure) 0.208 s, 485 MB → 31 MB of 495 MB');
+    assert.equal(record.title, 'Whole-heap GC (Allocation Failure)');
     assert.equal(record.fields['durationMs'], 207.9389);
     assert.equal(record.fields['fullByEffect'], true);
     assert.equal(record.fields['full'], false);

@@ -60,7 +60,7 @@ const stopsAllThreads = ({ kind }: GcEvent): boolean => kind === 'pause' || kind
  * Matches a plausible name of a pause or safepoint. Longer text is quoted, so that a log cannot pass it off
  * as our own words.
  */
-const PLAIN_NAME = /^(?:Pause |Degenerated )?\w{1,40}(?: \w{1,12}){0,2}(?: \([\w ]{1,16}\))?$/;
+const PLAIN_NAME = /^(?:Pause |Degenerated |Whole-)?\w{1,40}(?: \w{1,12}){0,2}(?: \([\w ]{1,16}\))?$/;
 
 const quoted = (text: string): string => `“${text.replaceAll(/[“”]/g, '"')}”`;
 

@@ -31,7 +31,9 @@ export const gcPause: Rule = {
     if (pause?.cause !== 'gc') return undefined;
     const first = await describeGcPause(pause, outage.server, cluster);
     const next = outage.isOpen && (await findOngoingGc(outage.server, cluster));
-    if (next && Math.abs(next.at - pause.to) <= outage.server.pingMs)
+    const { timeoutMs, pingMs } = outage.server;
+    // A GC that began just before all logs end may be a short one.
+    if (next && Math.abs(next.at - pause.to) <= timeoutMs && (cluster.span?.to ?? 0) - next.at > pingMs)
       return {
         ...first,
         verbPhrase: t('{0}, and then {1}', first.verbPhrase, next.verbPhrase),
