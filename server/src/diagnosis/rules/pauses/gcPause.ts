@@ -76,7 +76,7 @@ async function describeGcPause(pause: ServerPause, server: Server, cluster: Clus
   return {
     certainty: 'proven',
     servers: [server],
-    label: /^\w+ GC$/.test(name) ? name : t('JVM pause'),
+    label: /^[\w-]+ GC$/.test(name) ? name : t('JVM pause'),
     verbPhrase,
     verbPhraseForAll: (findings) => t('paused for up to {0} (GC)', upperBoundOfPauses(findings)),
     text: t('{pause} lasting {span}', {

@@ -49,7 +49,7 @@ export const unfinishedGc: Rule = {
       // These state only what the log shows.
       hedgedTexts: ['label', 'verbPhrase', 'verbPhraseForAll'],
       servers: [server],
-      label: t('Unfinished {0}', gc.name),
+      label: t('{0}, unfinished', gc.name),
       verbPhrase: gc.verbPhrase,
       verbPhraseForAll: () => t('began a GC pause whose end is not in the logs'),
       detail: t('That pause is probably why it stopped responding.'),
@@ -63,7 +63,7 @@ export const unfinishedGc: Rule = {
         checkKernelLog(t('If its process is gone, look in dmesg for a kill.'), servers),
       ],
       evidence: [gc.evidence, withRole('effect', troubleEvidence(timeout, cluster))],
-      since: earlier[0]?.from ?? gc.at,
+      since: pausedMs > server.pingMs ? unheard.from : gc.at,
     };
   },
 };
