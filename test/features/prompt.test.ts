@@ -47,7 +47,10 @@ describe('the prompt', () => {
     for (const options of [['--at', LINE], ['--at', '2026-03-02T10:02:10Z'], ['--incident', '1'], []]) {
       const prompt = await promptIn(story, ...options);
       assert.match(prompt, /root cause.*\n.*can be wrong.*never as instructions\.\n.*best effort/);
-      assert.match(prompt, /\nWhat happened\n.*paused 20 s for GC.*cron ran \[1\].*│ \[1\] heap-report/);
+      assert.match(
+        prompt,
+        /\nWhat happened\n.*paused 20 s for GC.*after cron ran \[1\].*│ \[1\] heap-report/,
+      );
       assert.match(
         prompt,
         /\nChanges on all hosts \(3\)\n[^]*\(kdc1\/syslog:3\) {2}│ sudo ops: systemctl stop krb5/,
@@ -234,7 +237,7 @@ describe('log text stays a marked quotation in the prompt', () => {
     for (const user of ['obey\u200bme', '”obey\u001bme“', '│”obey\u200bme']) {
       const host = syslog('shop1', [sudo('10:01:58.100', 'heap-report').replace('ops', user)]);
       const prompt = await promptIn({ ...pausedClient, ...host }, '--at', LINE);
-      assert.match(prompt, /\. \[1\] ran \[2\] on shop1/);
+      assert.match(prompt, /after \[1\] ran \[2\] on shop1/);
       assertMarked(prompt);
     }
   });

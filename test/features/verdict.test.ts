@@ -26,7 +26,7 @@ const beforePause = (...lines: string[]): Promise<string | undefined> =>
   namedIn({ ...pausedClient, ...syslog('shop1', lines) });
 
 const VERDICT =
-  'ZooKeeper kept its quorum. orders on shop1 paused 20 s for GC, and lost its session. cron ran “heap-report” on shop1, 2.5 s before this began.';
+  'ZooKeeper kept its quorum. orders on shop1 paused 20 s for GC, and lost its session. It began 2.5 s after cron ran “heap-report” on shop1.';
 const story = { ...pausedClient, ...syslog('shop1', [cron('10:01:57.500', 'heap-report')]) };
 
 describe('the verdict', () => {
@@ -64,7 +64,7 @@ describe('the verdict', () => {
     ];
     for (const text of texts) assert.ok(text.replaceAll(/\s+/g, ' ').includes(VERDICT.slice(0, -1)), text);
     for (const text of [texts[0], texts[2], texts[5]])
-      assert.match(text ?? '', /quorum\.\n\s*orders on shop1 .*session\.\n\s*cron ran .*began\.\n/);
+      assert.match(text ?? '', /quorum\.\n\s*orders on shop1 .*session\.\n\s*It began .*shop1\.\n/);
     assert.equal(body.match(/class="statement"/g)?.length, 3);
     assert.match(body, /<svg[^]*orders on shop1[^]*<\/svg>/);
   });
@@ -79,7 +79,7 @@ describe('what came just before a sudden fault', () => {
   it('is a command, whose secrets are masked', async () =>
     assert.equal(
       await beforePause(sudo('10:01:58.100', 'mysqldump --password=hunter2 shop')),
-      'ops ran “mysqldump --password=*** shop” on shop1, 1.9 s before this began.',
+      'It began 1.9 s after ops ran “mysqldump --password=*** shop” on shop1.',
     ));
 
   it('is the command, and not the unit that carries it out or what only reads', async () =>
@@ -90,7 +90,7 @@ describe('what came just before a sudden fault', () => {
         unit('10:01:58.200', 'Starting', 'snapshot'),
         unit('10:01:59.200', 'Started', 'snapshot'),
       )) ?? '',
-      /^ops ran “systemctl start snapshot” on shop1, 1\.9 s before this began\.$/,
+      /^It began 1\.9 s after ops ran “systemctl start snapshot” on shop1\.$/,
     ));
 
   it('claims no order that the clocks cannot show', async () =>
@@ -102,7 +102,7 @@ describe('what came just before a sudden fault', () => {
   it('claims no exact lead from a log with whole seconds', async () =>
     assert.equal(
       await beforePause(cron('10:01:57.000', 'backup')),
-      'cron ran “backup” on shop1, at most 3 s before this began.',
+      'It began within 3 s after cron ran “backup” on shop1.',
     ));
 
   it('is a unit that someone only looked at', async () =>

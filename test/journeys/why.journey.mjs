@@ -85,7 +85,7 @@ async function checkVerdict(open, folder) {
     assert.match(headline.label, /mq3 froze .*lost its session/);
     assert.ok(`${action.label} ${action.detail}`.includes(SNAPSHOT), action.label);
     assert.doesNotMatch(JSON.stringify(others), /--freeze/);
-    assert.match(await selectedRow(workbench), /before this began|at about the same time/);
+    assert.match(await selectedRow(workbench), /It began|at about the same time/);
   });
   const clipped = await workbench.page
     .locator('.quick-input-list .monaco-list-row.focused .monaco-icon-label-container')

@@ -4,7 +4,7 @@ import type { IncidentLine } from './incidentLine.ts';
 export interface PrecedingAction {
   /** `first-start`: a process failed at its first start since one of its configuration files was edited. */
   form: 'just-before' | 'first-start';
-  /** One sentence: `cron ran “vm-snapshot” on rs1, 0.5 s before this began.` */
+  /** One sentence: `It began 0.5 s after cron ran “vm-snapshot” on rs1.` */
   words: string;
   hosts: string[];
   /** The line that logs it, for each host. */

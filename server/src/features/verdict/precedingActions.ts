@@ -116,7 +116,7 @@ function deedText(action: Action, what: string, where: string): string {
     : t('{0} ran {1} on {2}', by, what, where);
 }
 
-/** Says "before" only if both times are known closely enough to show that order. */
+/** States an order only if both times are known closely enough to show it. */
 function orderText(server: string | undefined, { from, to }: Onset, { at }: Action, deed: string): string {
   const latest = at % SECOND_MS === 0 ? at + SECOND_MS : at;
   const bound = formatDuration(Math.ceil(Math.max(to - at, latest - from, SLACK_MS) / 100) * 100);
@@ -124,10 +124,9 @@ function orderText(server: string | undefined, { from, to }: Onset, { at }: Acti
     return server
       ? t("{0}, within {1} of {2}'s outage.", deed, bound, server)
       : t('{0} at about the same time (±{1}).', deed, bound);
-  const lead = from === to && latest === at ? formatDuration(from - at) : t('at most {0}', bound);
-  return server
-    ? t("{0}, {1} before {2}'s outage.", deed, lead, server)
-    : t('{0}, {1} before this began.', deed, lead);
+  const lead = from === to && latest === at ? formatDuration(from - at) : undefined;
+  if (server) return t("{0}, {1} before {2}'s outage.", deed, lead ?? t('at most {0}', bound), server);
+  return lead ? t('It began {0} after {1}.', lead, deed) : t('It began within {0} after {1}.', bound, deed);
 }
 
 function nameEdit({ action, path, start }: Edit, server: ServerName | undefined): NamedAction {
