@@ -72,7 +72,7 @@ function assertVisible(text: string, what: string): void {
 
 /** The HTML elements that our own pages use. None of them can run code or load anything. */
 const ALLOWED_ELEMENTS = new Set(
-  'html head meta title style body h1 h2 h3 p ul ol li pre details summary figure table thead tbody tr th td code svg defs pattern g rect line path circle polygon text tspan'.split(
+  'html head meta title style body h1 h2 h3 p span br ul ol li pre details summary figure table thead tbody tr th td code svg defs pattern g rect line path circle polygon text tspan'.split(
     ' ',
   ),
 );
