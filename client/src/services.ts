@@ -13,6 +13,7 @@ import type { IncidentsView } from './views/incidents/view.ts';
 import type { NodesView } from './views/nodes/view.ts';
 import type { NotedLines } from './views/notedLines.ts';
 import type { IncidentPage } from './views/page/panel.ts';
+import type { Renewals } from './views/renewals.ts';
 
 /** The extension's services, which are passed to every command. */
 export interface Services {
@@ -24,6 +25,7 @@ export interface Services {
   readonly bundles: BundleView;
   readonly nodes: NodesView;
   readonly incidents: IncidentsView;
+  readonly renewals: Renewals;
   readonly compact: CompactView;
   readonly follow: Follow;
   readonly allLogs: AllLogs;

@@ -11,6 +11,7 @@ import { correlate } from './correlate.mjs';
 import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
 import { parseSize, weeksFolder } from './folders.mjs';
+import { growing } from './growingLogs.mjs';
 import { layouts } from './layouts.mjs';
 import { many } from './manyLogs.mjs';
 import { pods } from './pods.mjs';
@@ -58,6 +59,7 @@ const PARTS = {
   'follow-up': followUp,
   ...requestParts,
   'all-logs': ({ server, size, dir }) => allLogsFigures(server, weeksFolder({ size }, dir).folder),
+  growing,
   unusual,
   'other-programs': otherPrograms,
   correlate,

@@ -27,6 +27,7 @@ export interface EditorOptions {
   readonly pullsSettings?: boolean;
   /** True if the editor has the extension's commands, so that hovers and lenses may link to them. */
   readonly clientCommands?: boolean;
+  readonly watchesLogs?: boolean;
   /** The server's cache folder. */
   readonly storage?: string;
   /** Overrides the capabilities that follow from the other options. */
@@ -148,6 +149,7 @@ function initializeParams({
   pullsSettings = false,
   clientCommands,
   storage,
+  watchesLogs,
   capabilities,
 }: EditorOptions): InitializeParams {
   return {
@@ -164,6 +166,6 @@ function initializeParams({
           : {}),
       },
     },
-    initializationOptions: { clientCommands, storage },
+    initializationOptions: { clientCommands, storage, watchesLogs },
   };
 }

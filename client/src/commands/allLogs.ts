@@ -67,6 +67,15 @@ export async function filterByTemplate(
   await allLogs.show(anchorOf(line), withTemplate(allLogs.filter, list, line.template), hasMoved);
 }
 
+/** Runs "Show Lines Around": removes what narrows All Logs to some lines, or else every filter. Undo returns. */
+export async function showLinesAround({ allLogs }: Services, argument: LineArgument): Promise<void> {
+  const clicked =
+    argument && 'lineNumber' in argument ? allLogs.anchorAt(argument.lineNumber - 1) : undefined;
+  const { filter } = allLogs;
+  const { grep: _grep, like: _like, counted: _counted, level, ...wider } = filter;
+  await allLogs.show(clicked ?? allLogs.cursor, isSearch(filter) || level ? wider : {});
+}
+
 const MAX_SELECTION_LENGTH = 200;
 
 /** Runs "Search or Filter All Logs…". A button in All Logs passes the filter to set. */

@@ -49,6 +49,7 @@ export const SHOW_ALL_LOGS = 'logLens.mergeAround';
 export const FILTER_LOGS = 'logLens.filterAllLogs';
 export const HIDE_LIKE = 'logLens.hideLinesLikeThis';
 export const ONLY_LIKE = 'logLens.showOnlyLinesLikeThis';
+export const SHOW_LINES_AROUND = 'logLens.showLinesAround';
 export const UNDO_FILTER = 'logLens.undoFilter';
 export const GROW_ALL_LOGS = 'logLens.growAllLogs';
 export const NEXT_WARNING = 'logLens.nextWarning';

@@ -18,6 +18,7 @@ import {
   type NodesParams,
   requests,
   type Unusual,
+  type UpdateOptions,
 } from '#protocol';
 import type { ServerProcess } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
@@ -34,7 +35,7 @@ export async function requestCorrelation(
 ): Promise<Correlation | undefined> {
   return withProgress(t('Correlating logs…'), async (token) => {
     await sendOpenTabs(server);
-    const answer = await requestCorrelationSilently(server, params, token);
+    const answer = await requestCorrelationSilently(server, { ...params, isUpdate: false }, token);
     // Without other logs there is only the cause to show, so wait for it.
     const awaitsCause = answer.logs.length === 0 && answer.still === undefined;
     return awaitsCause
@@ -46,7 +47,7 @@ export async function requestCorrelation(
 /** Requests a correlation in the background, without showing progress. */
 export async function requestCorrelationSilently(
   server: ServerProcess,
-  params: CorrelateParams,
+  params: CorrelateParams & UpdateOptions,
   token?: vscode.CancellationToken,
 ): Promise<Correlation> {
   const client = await server.client();
@@ -56,7 +57,7 @@ export async function requestCorrelationSilently(
   try {
     const request = {
       command: commands.correlate,
-      arguments: [{ before: false, ...params, partialResultToken }],
+      arguments: [{ before: false, isUpdate: true, ...params, partialResultToken }],
     };
     const answer = (await client.sendRequest(ExecuteCommandRequest.type, request, token)) as Correlation;
     return { ...answer, logs: [...parts.flat(), ...answer.logs] };
@@ -84,7 +85,10 @@ export async function requestClocks(
 }
 
 /** Requests the list of ZooKeeper servers. Rejects with the language server's message. */
-export async function requestNodes(server: ServerProcess, params: NodesParams): Promise<NodesAnswer> {
+export async function requestNodes(
+  server: ServerProcess,
+  params: NodesParams & UpdateOptions,
+): Promise<NodesAnswer> {
   const client = await server.client();
   const answer: unknown = await client.sendRequest(ExecuteCommandRequest.type, {
     command: commands.nodes,
@@ -94,9 +98,12 @@ export async function requestNodes(server: ServerProcess, params: NodesParams): 
 }
 
 /** Requests the incidents. Rejects with the server's message. */
-export async function requestIncidents(server: ServerProcess): Promise<IncidentsAnswer> {
+export async function requestIncidents(
+  server: ServerProcess,
+  options: UpdateOptions,
+): Promise<IncidentsAnswer> {
   const client = await server.client();
-  const request = { command: commands.incidents, arguments: [{}] };
+  const request = { command: commands.incidents, arguments: [options] };
   return (await client.sendRequest(ExecuteCommandRequest.type, request)) as IncidentsAnswer;
 }
 

@@ -20,10 +20,14 @@ import { UpdateQueue } from '../scheduling/updateQueue.ts';
 /**
  * Replaces the current correlation with a better one when the server has new information.
  *
- * That happens when it has read a whole log, found a wrong clock, or identified the servers. If the request
- * fails, the old answer stays.
+ * That happens when it has read a whole log, found a wrong clock, identified the servers, or read new lines.
+ * If the request fails, the old answer stays. It is dropped when one of its logs is rotated.
  */
-export function keepCorrelationUpdated(server: ServerProcess, correlations: Correlations): vscode.Disposable {
+export function keepCorrelationUpdated(
+  server: ServerProcess,
+  correlations: Correlations,
+  onDidRenew: vscode.Event<void>,
+): vscode.Disposable {
   const queue = new UpdateQueue(correlations);
   return vscode.Disposable.from(
     correlations.onDidChange(() =>
@@ -34,6 +38,8 @@ export function keepCorrelationUpdated(server: ServerProcess, correlations: Corr
       ),
     ),
     server.onDidLearnMore((news) => queue.add((current) => requestUpdate(server, current, news))),
+    onDidRenew(() => queue.add(({ params }) => requestCorrelationSilently(server, params))),
+    server.onDidChangeLogs(({ replaced }) => replaced && correlations.forget(vscode.Uri.parse(replaced))),
   );
 }
 

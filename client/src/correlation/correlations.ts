@@ -70,13 +70,13 @@ export class Correlations implements vscode.Disposable {
     this.#marksChanged.fire();
   }
 
-  /** Drops the correlation and origins that refer to a document that no longer exists. */
+  /** Drops the correlation and origins that refer to a document that no longer has its lines. */
   forget(uri: vscode.Uri): void {
     const isGone = (other: string | undefined): boolean =>
       other !== undefined && fileOf(other).toString() === uri.toString();
     this.#origins = this.#origins.filter((origin) => !isGone(origin.uri.toString()));
-    const { pivot, logs = [] } = this.#current?.answer ?? {};
-    if (!isGone(pivot?.uri) && !logs.some((log) => isGone(log.uri))) return;
+    const { pivot, logs = [], keyLines = [], incident } = this.#current?.answer ?? {};
+    if (![pivot, ...logs, ...keyLines, ...(incident?.lines ?? [])].some((part) => isGone(part?.uri))) return;
     this.#current = undefined;
     void vscode.commands.executeCommand('setContext', 'logLens.hasCorrelation', false);
     this.#changed.fire();

@@ -9,15 +9,15 @@ import type { Slices } from './slices.ts';
  * show a lock in their tab, and work with "Reopen Closed Editor".
  */
 export function serveSlices(slices: Slices): vscode.Disposable {
-  // A slice never changes. A note above it reports changes to its log.
+  // A slice only grows. A note in it reports other changes to its log.
   const files: ReadOnlyFiles = {
     stat: (uri) => {
-      const slice = parseSliceUri(uri.toString());
+      const slice = slices.get(uri)?.slice ?? parseSliceUri(uri.toString());
       if (!slice) throw vscode.FileSystemError.FileNotFound(uri);
       return {
         type: vscode.FileType.File,
         ctime: 0,
-        mtime: 0,
+        mtime: slice.toByte,
         size: slice.toByte - slice.fromByte,
         permissions: vscode.FilePermission.Readonly,
       };
@@ -30,6 +30,7 @@ export function serveSlices(slices: Slices): vscode.Disposable {
       }
     },
     readDirectory: () => [],
+    onDidChangeFile: slices.onDidGrow,
   };
   return vscode.Disposable.from(
     serveReadOnly(SLICE_SCHEME, files, t('Log slices are read-only.')),

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import {
+  grownSlice,
   requests,
   type LogDisplayInfo,
   type LogDisplayInfoParams,
@@ -19,7 +20,11 @@ import { setLogLanguage } from '../detection/logLanguage.ts';
 import { openDocument, type OpenOptions } from '../navigation/openDocument.ts';
 
 /** The server's answer for a slice, without its text. */
-export type SliceInfo = Omit<SliceAnswer, 'text'> & { readonly state?: SliceState };
+export type SliceInfo = Omit<SliceAnswer, 'text'> & {
+  readonly state?: SliceState;
+  /** The URI of all its lines, if its document has followed the end of the log. */
+  readonly grownUri?: string;
+};
 
 /** A line of a log. `byte` is its offset, if its number is not known yet. */
 export interface LogLine {
@@ -47,6 +52,8 @@ export class Slices implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   /** Fires when a slice was read, or its log has changed. */
   readonly onDidChange = this.#changed.event;
+  readonly #grown = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
+  readonly onDidGrow = this.#grown.event;
 
   constructor(server: ServerProcess) {
     this.#server = server;
@@ -57,10 +64,9 @@ export class Slices implements vscode.Disposable {
    * the server's message.
    */
   async request(params: SliceParams): Promise<SliceAnswer | undefined> {
-    const bytes = settings().get<number>('slice.megabytes', 2) * 1024 * 1024;
     const answer = await withProgress(t('Reading the log…'), async (token) => {
       const client = await this.#server.client();
-      return client.sendRequest<SliceAnswer>(requests.slice, { bytes, ...params }, token);
+      return client.sendRequest<SliceAnswer>(requests.slice, { bytes: sliceBytes(), ...params }, token);
     });
     if (answer) this.#remember(answer);
     return answer;
@@ -76,11 +82,27 @@ export class Slices implements vscode.Disposable {
     this.#texts.delete(key);
     if (text !== undefined) return text;
     const client = await this.#server.client();
-    const params: SliceParams = { slice: key };
+    const params: SliceParams = { slice: this.#infos.get(key)?.grownUri ?? key };
     const answer = await client.sendRequest<SliceAnswer>(requests.slice, params);
-    this.#remember(answer, key);
+    if (params.slice === key) this.#remember(answer, key);
     this.#texts.delete(key);
     return answer.text;
+  }
+
+  /** Extends the document of a slice to the end of its log. Returns a new slice instead if it would be too long. */
+  async extend(uri: vscode.Uri): Promise<SliceInfo | undefined> {
+    const info = this.get(uri);
+    if (!info) return undefined;
+    const params: SliceParams = { slice: info.grownUri ?? info.uri, step: 'end', bytes: sliceBytes() };
+    const answer = await (await this.#server.client()).sendRequest<SliceAnswer>(requests.slice, params);
+    if (answer.slice.fromByte !== info.slice.fromByte) {
+      this.#remember(answer);
+      return answer;
+    }
+    if (answer.slice.toByte === info.slice.toByte) return undefined;
+    this.#remember({ ...answer, uri: info.uri, grownUri: answer.uri }, uri.toString());
+    this.#grown.fire([{ type: vscode.FileChangeType.Changed, uri }]);
+    return undefined;
   }
 
   /** Returns the slice that a document shows, or undefined for other documents. */
@@ -111,9 +133,9 @@ export class Slices implements vscode.Disposable {
       const info = this.get(uri);
       if (!info) continue;
       const client = await this.#server.client();
-      const params: SliceStateParams = { slice: info.uri, isEnd: info.isEnd };
+      const params: SliceStateParams = { slice: info.grownUri ?? info.uri, isEnd: info.isEnd };
       const state = await client.sendRequest<SliceState>(requests.sliceState, params);
-      if (state.words === info.state?.words) continue;
+      if (state.words === info.state?.words || info !== this.get(uri)) continue;
       this.#infos.set(uri.toString(), { ...info, state });
       this.#changed.fire();
     }
@@ -165,6 +187,7 @@ export class Slices implements vscode.Disposable {
 
   dispose(): void {
     this.#changed.dispose();
+    this.#grown.dispose();
   }
 
   /** Settles a log's language before it is shown, because that decides where its messages are drawn. */
@@ -180,7 +203,7 @@ export class Slices implements vscode.Disposable {
     if (document.languageId === 'log') await this.#server.enableIn(document);
   }
 
-  #remember({ text, ...info }: SliceAnswer, key = vscode.Uri.parse(info.uri).toString()): void {
+  #remember({ text, ...info }: SliceAnswer & SliceInfo, key = vscode.Uri.parse(info.uri).toString()): void {
     this.#infos.delete(key);
     this.#infos.set(key, info);
     this.#texts.clear();
@@ -204,11 +227,21 @@ export class Slices implements vscode.Disposable {
   }
 }
 
-const settings = (): vscode.WorkspaceConfiguration => vscode.workspace.getConfiguration('logLens');
+const sliceBytes = (): number =>
+  vscode.workspace.getConfiguration('logLens').get('slice.megabytes', 2) * 1024 * 1024;
+
+function shownSlice(uri: vscode.Uri): Slice | undefined {
+  const key = uri.toString();
+  const slice = parseSliceUri(key);
+  return (
+    slice &&
+    grownSlice(slice, vscode.workspace.textDocuments.find((other) => other.uri.toString() === key)?.lineCount)
+  );
+}
 
 /** Translates a line of a document, which may be a slice, to the line of its log. */
 export function locationInLog(uri: vscode.Uri, line: number): { uri: vscode.Uri; line: number } {
-  const slice = parseSliceUri(uri.toString());
+  const slice = shownSlice(uri);
   if (!slice) return { uri, line };
   const last = Math.max(slice.fromLine, slice.toLine - 1);
   return { uri: vscode.Uri.parse(slice.source), line: Math.min(slice.fromLine + line, last) };
@@ -227,12 +260,6 @@ export function firstLineShown(document: vscode.Uri, log: string): number | unde
 export const isSameFile = (a: vscode.Uri, b: vscode.Uri): boolean =>
   a.with({ fragment: '' }).toString() === b.with({ fragment: '' }).toString();
 
-export function slicesInTabs(): vscode.Uri[] {
-  return textTabs()
-    .map(({ uri }) => uri)
-    .filter(({ scheme }) => scheme === SLICE_SCHEME);
-}
-
 function openSliceWith({ uri, line }: LogLine): DocumentLine | undefined {
   const tab = tabsOf(uri).find(({ slice }) => slice && slice.fromLine <= line && line < slice.toLine);
   return tab?.slice && { uri: tab.uri, line: line - tab.slice.fromLine, viewColumn: tab.viewColumn };
@@ -243,7 +270,7 @@ function tabsOf(
   log: vscode.Uri,
 ): { uri: vscode.Uri; viewColumn: vscode.ViewColumn; slice: Slice | undefined }[] {
   return textTabs()
-    .map((tab) => ({ ...tab, slice: parseSliceUri(tab.uri.toString()) }))
+    .map((tab) => ({ ...tab, slice: shownSlice(tab.uri) }))
     .filter(({ uri, slice }) => (slice ? vscode.Uri.parse(slice.source) : uri).toString() === log.toString());
 }
 

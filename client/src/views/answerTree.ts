@@ -1,7 +1,10 @@
 import * as vscode from 'vscode';
+import type { UpdateOptions } from '#protocol';
 import { isNotes, type ServerProcess } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
-import { type RefreshReason, RefreshTimer } from '../scheduling/refreshTimer.ts';
+
+/** The delay before a refresh, because tabs and settings often change several times in a row. */
+const DELAY_MS = 2_000;
 
 /** Describes a view, and how it shows an answer of the server as a tree. */
 export interface TreeOptions<Answer, Branch> {
@@ -10,13 +13,16 @@ export interface TreeOptions<Answer, Branch> {
   readonly loadingMessage: string;
   /** True if other features use the answer too, so that it is refreshed even while the view is hidden. */
   readonly isSharedAnswer?: boolean;
-  readonly request: (server: ServerProcess) => Promise<Answer>;
+  readonly request: (server: ServerProcess, options: UpdateOptions) => Promise<Answer>;
   readonly children: (branch: Branch | undefined, answer: Answer) => Branch[];
   readonly treeItem: (branch: Branch) => vscode.TreeItem;
   /** Builds the row that says why there is no answer. */
   readonly errorRow: (text: string) => Branch;
   /** Returns the text next to the title, the message above the rows, and the badge in the activity bar. */
-  readonly summary: (answer: Answer) => {
+  readonly summary: (
+    answer: Answer,
+    note: string | undefined,
+  ) => {
     readonly description?: string;
     readonly message?: string;
     readonly badge?: vscode.ViewBadge;
@@ -45,10 +51,8 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   #drawn: string | undefined;
   #isDrawing = false;
   #loading: Promise<void> | undefined;
-  readonly #timer = new RefreshTimer(() => {
-    if (this.#answer && this.#isInUse()) void this.refresh();
-  });
-  #watcher: vscode.FileSystemWatcher | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #note: string | undefined;
 
   constructor(server: ServerProcess, options: TreeOptions<Answer, Branch>) {
     this.#server = server;
@@ -63,12 +67,11 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     });
     const refreshSoon = (): void => this.scheduleRefresh();
     this.#subscriptions = vscode.Disposable.from(
-      this.#view.onDidChangeVisibility(({ visible }) => {
-        this.#watchFolders(visible);
-        // No folder was watched while the view was hidden.
-        if (visible && this.#answer) refreshSoon();
-      }),
-      server.onDidLearnMore(() => this.scheduleRefresh('server')),
+      this.#view.onDidChangeVisibility(
+        ({ visible }) => visible && this.#isStale && this.#answer && this.update(),
+      ),
+      // While the logs are ahead, the next renewal brings the news.
+      server.onDidLearnMore(() => this.#note === undefined && refreshSoon()),
       vscode.workspace.onDidChangeWorkspaceFolders(refreshSoon),
       vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
         if ([...opened, ...closed].some((tab) => isOutsideWorkspace(tab) || isMarkdown(tab))) refreshSoon();
@@ -85,28 +88,45 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     return this.#answer;
   }
 
-  /** Waits for an answer about the logs as they are now, unless the last one is. */
+  /** Waits for an answer about the current tabs and settings, unless the last one is. */
   async makeCurrent(): Promise<void> {
     await this.#loading;
-    if (this.#isStale || !this.#answer) await this.refresh();
+    if (this.#isStale || !this.#answer) await this.refresh({ isUpdate: true });
   }
 
   /** Requests the answer again. The old one stays until the new one arrives. */
-  async refresh(): Promise<void> {
-    await this.#load();
+  async refresh(options: UpdateOptions = {}): Promise<void> {
+    await this.#load(options);
     // A click on a row that is being redrawn fails.
     if (!this.#isDrawing && this.#content() !== this.#drawn) this.#changed.fire(undefined);
   }
 
-  /** Schedules a refresh, if the answer is in use. */
-  scheduleRefresh(reason: RefreshReason = 'user'): void {
+  /** Requests the answer again if it is in use, after any request that is running. */
+  async update(): Promise<void> {
     this.#isStale = true;
-    this.#timer.schedule(reason);
+    await this.#loading;
+    if ((this.#answer ?? this.#errorMessage) && this.#isInUse()) await this.makeCurrent();
+  }
+
+  scheduleRefresh(): void {
+    this.#isStale = true;
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      if (this.#isStale) void this.update();
+    }, DELAY_MS);
+  }
+
+  /** Says in the heading that the answer is outdated. */
+  showNote(note: string | undefined): void {
+    this.#note = note;
+    if (!this.#answer) return;
+    const { description = '', message } = this.#options.summary(this.#answer, note);
+    this.#view.description = description;
+    this.#setMessage(message);
   }
 
   dispose(): void {
-    this.#timer.clear();
-    this.#watcher?.dispose();
+    clearTimeout(this.#timer);
     this.#subscriptions.dispose();
     this.#view.dispose();
     this.#changed.dispose();
@@ -118,10 +138,9 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   }
 
   async #children(branch: Branch | undefined): Promise<Branch[]> {
-    this.#watchFolders(this.#view.visible);
     if (!branch) {
       this.#isDrawing = true;
-      if (!this.#answer) await this.#load();
+      if (!this.#answer) await this.#load({ isUpdate: true });
       [this.#isDrawing, this.#drawn] = [false, this.#content()];
     }
     if (this.#errorMessage !== undefined && !branch) return [this.#options.errorRow(this.#errorMessage)];
@@ -132,27 +151,24 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     return JSON.stringify([this.#answer, this.#errorMessage]);
   }
 
-  #load(): Promise<void> {
-    this.#loading ??= this.#timer
-      .run(() => this.#request(), !this.#answer)
-      .finally(() => (this.#loading = undefined));
+  #load(options: UpdateOptions): Promise<void> {
+    this.#loading ??= this.#request(options).finally(() => (this.#loading = undefined));
     return this.#loading;
   }
 
-  async #request(): Promise<void> {
+  async #request(options: UpdateOptions): Promise<void> {
     const { id, loadingMessage, request, children, summary } = this.#options;
     this.#isStale = false;
     const isFirst = !this.#answer;
     if (isFirst) this.#setMessage(loadingMessage);
     try {
-      const pending = sendOpenTabs(this.#server).then(() => request(this.#server));
+      const pending = sendOpenTabs(this.#server).then(() => request(this.#server, options));
       // Later requests show no progress. The old rows stay until the answer arrives.
       if (isFirst) void vscode.window.withProgress({ location: { viewId: id } }, () => ignoreResult(pending));
       this.#answer = await pending;
       this.#errorMessage = undefined;
-      const { description, message, badge } = summary(this.#answer);
-      this.#view.description = description ?? '';
-      this.#setMessage(message);
+      const { message, badge } = summary(this.#answer, this.#note);
+      this.showNote(this.#note);
       this.#view.badge = badge;
       const isEmpty = children(undefined, this.#answer).length === 0 && message === undefined;
       await vscode.commands.executeCommand('setContext', `${id}.isEmpty`, isEmpty);
@@ -166,19 +182,6 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   #setMessage(text: string | undefined): void {
     // Only undefined clears the message, although the type does not allow it.
     this.#view.message = text as string;
-  }
-
-  /** Watches the folders while the view is visible. */
-  #watchFolders(isVisible: boolean): void {
-    if (isVisible === (this.#watcher !== undefined)) return;
-    this.#watcher?.dispose();
-    this.#watcher = undefined;
-    if (!isVisible) return;
-    this.#watcher = vscode.workspace.createFileSystemWatcher('**/*');
-    const refreshSoon = (): void => this.scheduleRefresh();
-    this.#watcher.onDidChange(() => this.scheduleRefresh('write'));
-    this.#watcher.onDidCreate(refreshSoon);
-    this.#watcher.onDidDelete(refreshSoon);
   }
 }
 

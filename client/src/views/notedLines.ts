@@ -51,14 +51,18 @@ export class NotedLines implements vscode.Disposable {
       this.#timer = setTimeout(() => void this.refresh(), TYPING_DELAY_MS);
     };
     const hasMarks = (file: vscode.Uri): boolean => this.all.some(({ uri }) => uri === file.toString());
-    const watcher = vscode.workspace.createFileSystemWatcher('**/*.{md,markdown}', true);
     this.#listeners = vscode.Disposable.from(
       this.#changed,
       this.#style,
-      watcher,
       vscode.languages.registerDocumentLinkProvider('markdown', archiveLinks),
-      watcher.onDidChange((file) => hasMarks(file) && refreshSoon()),
-      watcher.onDidDelete((file) => hasMarks(file) && refreshSoon()),
+      server.onDidChangeLogs(({ replaced }) => {
+        if (replaced === undefined) return;
+        // The next renewal finds the lines in the rotated file.
+        this.all = this.all.filter(
+          ({ original }) => !original || fileOf(original.uri).toString() !== replaced,
+        );
+        this.#mark();
+      }),
       incidents.onDidAnswer(() => void this.refresh()),
       allLogs.onDidChange(() => this.#mark()),
       vscode.window.onDidChangeVisibleTextEditors(() => this.#mark()),

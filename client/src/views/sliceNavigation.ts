@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { parseSliceUri, SLICE_SCHEME, sourceUriOf, visibleText, formatCount } from '#protocol';
+import { parseSliceUri, SLICE_SCHEME, visibleText, formatCount } from '#protocol';
 import { EARLIER, FILTER_LOGS, LATER, SHOW_IN_WHOLE_LOG } from '../commands/ids.ts';
 import { activeFile } from '../connection/openTabs.ts';
-import { locationInLog, type SliceInfo, type Slices, slicesInTabs } from '../documents/slices.ts';
+import { locationInLog, type SliceInfo, type Slices } from '../documents/slices.ts';
 
 /**
  * Adds Earlier and Later code lenses to a slice, a document that shows part of a log. Also shows the cursor's
@@ -29,7 +29,6 @@ export function registerSliceNavigation(slices: Slices): vscode.Disposable {
   return vscode.Disposable.from(
     changed,
     item,
-    watchLogs(slices),
     markPartialSlice(slices),
     hideLineNumbers(),
     slices.onDidChange(() => changed.fire()),
@@ -95,69 +94,25 @@ function lenses(
     new vscode.CodeLens(range, { title, command, arguments: [{ uri, line: range.start.line }] });
   const label = (range: vscode.Range, title: string): vscode.CodeLens =>
     new vscode.CodeLens(range, { title, command: '' });
+  const hasGrown = state?.state === 'grown';
+  const warning = !hasGrown && state?.words;
   return [
-    ...(state?.words ? [label(first, `$(warning) ${escapeIcons(state.words)}`)] : []),
+    ...(warning ? [first, last].map((range) => label(range, `$(warning) ${escapeIcons(warning)}`)) : []),
     ...notes.map((note) => label(first, `$(info) ${escapeIcons(note)}`)),
     isStart
       ? label(first, t('Start of {0}', escapeIcons(name)))
       : button(first, `$(arrow-up) ${t('Earlier')}`, EARLIER),
     ...(isText ? [button(first, t('Show in the Whole Log'), SHOW_IN_WHOLE_LOG)] : []),
     button(first, t('Search All Logs…'), FILTER_LOGS),
-    isEnd
+    isEnd && !hasGrown
       ? label(last, t('End of {0}', escapeIcons(name)))
       : button(last, `$(arrow-down) ${t('Later')}`, LATER),
+    ...(hasGrown && isText
+      ? [label(last, t('The log has grown. Put the cursor on the last line to follow it.'))]
+      : []),
   ];
 }
 
-/** Checks whether open slices are outdated when their log changes on disk, or one of them is activated. */
-function watchLogs(slices: Slices): vscode.Disposable {
-  const watchers = new Map<string, vscode.Disposable>();
-  const check = (uris: readonly vscode.Uri[]): void => {
-    slices.checkLogs(uris).catch(() => undefined);
-  };
-  const updateWatchers = (): void => {
-    const folders = new Set(slicesInTabs().map((uri) => path.dirname(logOf(uri).fsPath)));
-    for (const [folder, watcher] of watchers) {
-      if (folders.has(folder)) continue;
-      watcher.dispose();
-      watchers.delete(folder);
-    }
-    for (const folder of folders) if (!watchers.has(folder)) watchers.set(folder, watch(folder, check));
-  };
-  updateWatchers();
-  return vscode.Disposable.from(
-    vscode.window.tabGroups.onDidChangeTabs(updateWatchers),
-    vscode.window.onDidChangeActiveTextEditor((editor) => editor && check([editor.document.uri])),
-    new vscode.Disposable(() => {
-      for (const watcher of watchers.values()) watcher.dispose();
-    }),
-  );
-}
-
-/** The delay before a check, because a log that is being written changes many times a second. */
-const DELAY_MS = 500;
-
-function watch(folder: string, check: (uris: readonly vscode.Uri[]) => void): vscode.Disposable {
-  const watcher = vscode.workspace.createFileSystemWatcher(
-    new vscode.RelativePattern(vscode.Uri.file(folder), '*'),
-  );
-  let timer: NodeJS.Timeout | undefined;
-  const changed = (file: vscode.Uri): void => {
-    const affected = slicesInTabs().filter((uri) => logOf(uri).fsPath === file.fsPath);
-    if (affected.length === 0) return;
-    clearTimeout(timer);
-    timer = setTimeout(() => check(affected), DELAY_MS);
-  };
-  return vscode.Disposable.from(
-    watcher,
-    watcher.onDidChange(changed),
-    watcher.onDidCreate(changed),
-    watcher.onDidDelete(changed),
-    new vscode.Disposable(() => clearTimeout(timer)),
-  );
-}
-
-const logOf = (slice: vscode.Uri): vscode.Uri => vscode.Uri.parse(sourceUriOf(slice.toString()));
 const baseName = (uri: vscode.Uri): string => path.posix.basename(uri.path);
 /** Escapes `$(name)`, which a lens would turn into an icon. */
 const escapeIcons = (text: string): string => visibleText(text).replaceAll('$(', '$ (');

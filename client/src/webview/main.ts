@@ -29,6 +29,10 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       page?.showCharts(data.charts);
       listMessages(data.charts);
       return;
+    case 'behind':
+      elementById('renew').textContent = data.text;
+      elementById('renew').hidden = data.text === '';
+      return;
     case 'notes':
       page?.showNotes(data.notes);
       return;
@@ -43,12 +47,14 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       }
       const model = decodeTimeline(data.timeline);
       const saved = page?.state ?? vscodeApi.getState() ?? {};
-      page = new TimelinePage(
-        model,
-        saved.ensemble === model.ensembles?.shown ? saved : {},
-        (message) => vscodeApi.postMessage(message),
-        (state) => vscodeApi.setState(state),
-      );
+      if (page && saved.ensemble === model.ensembles?.shown) page.update(model);
+      else
+        page = new TimelinePage(
+          model,
+          saved.ensemble === model.ensembles?.shown ? saved : {},
+          (message) => vscodeApi.postMessage(message),
+          (state) => vscodeApi.setState(state),
+        );
       elementById('span').textContent = t(
         '{0} {1} to {2} · {3}',
         page.timeFormatter.day(model.from),
@@ -122,6 +128,7 @@ function showPendingTarget(): void {
 }
 
 listenToInput(() => page);
+elementById('renew').addEventListener('click', () => vscodeApi.postMessage({ type: 'renew' }));
 elementById('ensemble').addEventListener('change', ({ target }) =>
   vscodeApi.postMessage({ type: 'ensemble', name: (target as HTMLSelectElement).value }),
 );

@@ -15,7 +15,7 @@ export type TimelineNote = LineLocation & { readonly instant: number; readonly w
 
 /** Messages from the page to the extension. */
 export type ToExtension =
-  | { readonly type: 'ready' }
+  | { readonly type: 'ready' | 'renew' }
   /** Opens the most relevant line at an instant. With `focus`, the focus moves there too. */
   | { readonly type: 'open'; readonly serverInstant: ServerInstant; readonly focus: boolean }
   | { readonly type: 'openLine'; readonly line: LineToOpen }
@@ -34,6 +34,8 @@ export type ToPage =
   | { readonly type: 'timeline'; readonly timeline: (Timeline & ChosenEnsemble) | null }
   | { readonly type: 'charts'; readonly charts: readonly Chart[] }
   | { readonly type: 'notes'; readonly notes: readonly TimelineNote[] }
+  /** Says up to when the logs were read. Empty if they have not changed since. */
+  | { readonly type: 'behind'; readonly text: string }
   /** The translations of the page's texts. */
   | { readonly type: 'texts'; readonly texts: Record<string, string> }
   /** The answer to `requestLine`. */

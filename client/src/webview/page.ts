@@ -36,7 +36,7 @@ const IDLE_MS = 250;
 export class TimelinePage {
   model: TimelineModel;
   rows: readonly PictureRow[] = [];
-  readonly timeFormatter: TimeFormatter;
+  timeFormatter: TimeFormatter;
   view: TimeSpan;
   /** The index of the selected lane. */
   lane = 0;
@@ -88,7 +88,31 @@ export class TimelinePage {
   }
 
   get state(): SavedState {
-    return { ensemble: this.model.ensembles?.shown, view: this.view, incident: this.incident };
+    return {
+      ensemble: this.model.ensembles?.shown,
+      view: this.#showsAll ? undefined : this.view,
+      incident: this.incident,
+    };
+  }
+
+  get #showsAll(): boolean {
+    return this.view.from <= this.model.from && this.view.to >= this.model.to;
+  }
+
+  /** Shows a newer state of the same logs. Zoom and selection stay, and a view of all the time stays that. */
+  update(model: TimelineModel): void {
+    const selected = this.model.incidents[this.incident ?? -1];
+    const index = model.incidents.findIndex(
+      ({ from, to }) => selected && from <= selected.to && selected.from <= to,
+    );
+    const same = model.incidents.findIndex(({ from }) => from === selected?.from);
+    const node = this.model.lanes[this.lane]?.node;
+    this.view = this.#showsAll ? model : clampSpan(this.view, model);
+    this.incident = [same, index].find((found) => found >= 0);
+    this.model = model;
+    this.timeFormatter = new TimeFormatter(model.zone);
+    this.#selectLaneOf(node);
+    this.#orderCharts();
   }
 
   /** Rereads the theme and size, and redraws everything. */

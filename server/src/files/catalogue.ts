@@ -7,6 +7,7 @@ import { Bundles } from './archives/bundles.ts';
 import { orBackupUri } from './captures/dataFileUris.ts';
 import { readAsNotes } from './excerpts/notesLog.ts';
 import { pathOfUri } from './fileUris.ts';
+import type { Growth } from './growth.ts';
 import { isLog, type LogFile, orGenericLog, type Unusable } from './logFile.ts';
 import { openLogText } from './recogniseLog.ts';
 import { LogReader } from './logReader.ts';
@@ -25,6 +26,8 @@ export interface OpenTexts {
 /** The cache of opened files, and the only long-lived state. An entry is replaced when its file changes. */
 export class LogCatalogue {
   readonly bundles = new Bundles();
+  /** Set while the files are watched. */
+  growth: Growth | undefined;
   readonly #texts: OpenTexts;
   readonly reader: LogReader;
   readonly #files = new Map<string, LogFile | Unusable>();
@@ -91,8 +94,11 @@ export class LogCatalogue {
       };
     }
     if (previous?.fingerprint && (await isUnchanged(previous))) return previous;
+    const grown = previous && (await this.growth?.reopen(previous));
+    if (grown) return this.#remember(grown);
     const file = await openLogFile(uri, this.reader, this.bundles.store);
     if (isLog(file) && !file.decoded && !file.compressed) await this.reader.indexNewLines(file);
+    await this.growth?.note(file);
     return this.#remember(file);
   }
 

@@ -59,6 +59,8 @@ export interface Discovery {
   readonly deniedFolders: readonly string[];
   /** Links out of the tree, which is untrusted, and folders that were not read in full for another reason. */
   readonly links: readonly UnreadFile[];
+  /** The paths of the folders that were listed. */
+  readonly folders?: readonly string[];
 }
 
 /** Whether a file name is that of an archive or compressed file. */
@@ -224,6 +226,7 @@ function mergeListings(
   return {
     uris: likeliest(files.sort().map(uriOfFile), MAX_FILES),
     isTruncated: files.length > MAX_FILES,
+    folders: listings.map(({ folder }) => folder),
     archives: archives.map(uriOfFile),
     notes: listings
       .flatMap(({ notes }) => notes)

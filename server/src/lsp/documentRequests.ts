@@ -10,6 +10,7 @@ import type {
   SemanticTokensRangeParams,
   SymbolInformation,
 } from 'vscode-languageserver/node';
+import { memberIdentity } from '../correlation/members.ts';
 import { codeLens } from '../features/document/codeLens.ts';
 import { compactView } from '../features/document/compactView.ts';
 import { cursor } from '../features/document/cursor.ts';
@@ -36,7 +37,7 @@ import { clientOfLog } from '../workspace/clients/clientLog.ts';
 import { reasonText } from '../workspace/nodes/ownerTexts.ts';
 import { processName, originOf } from '../workspace/origin.ts';
 import type { Context } from './context.ts';
-import { documentInLog, notesIn, withClock } from './documents.ts';
+import { documentInLog, isNewerThan, notesIn, withClock } from './documents.ts';
 
 // Handlers for requests about one open document.
 
@@ -181,6 +182,8 @@ export async function cursorAt(
     !client && !member && isFromOtherProgram(documentWithClock.log) && processName(originOf(uri, snapshot));
   return {
     ...cursor({ ...documentWithClock, member, history, addresses: servers?.addresses }, params),
+    // The role may have changed in the lines that are not analysed yet.
+    ...(member && (await isNewerThan(snapshot, document, params.line)) && { member: memberIdentity(member) }),
     ...(client && { client }),
     ...(origin && { origin }),
     ...(owner && { reason: reasonText(owner.reason, snapshot.nameOf) }),

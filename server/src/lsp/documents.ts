@@ -14,6 +14,7 @@ import { parseSliceUri, type Slice } from '../protocol/documentUris.ts';
 import { quotesIds } from '../protocol/notes.ts';
 import { waitUpTo } from '../reading/promises.ts';
 import { findDatedLog, type DatedLog } from '../workspace/clocks/datedLogs.ts';
+import { isNewLine } from '../workspace/clocks/withNewLines.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
@@ -212,6 +213,13 @@ async function otherProgramWithClock(log: LogFile, snapshot: Snapshot): Promise<
   await waitUpTo(CLOCK_WAIT_MS, snapshot.ensemble());
   return findDatedLog(log, await snapshot.dateOtherLogs());
 }
+
+/** Whether a line of a document was written after a snapshot was taken. */
+export const isNewerThan = (
+  snapshot: Snapshot,
+  { uri, log }: DocumentInLog,
+  line: number,
+): Promise<boolean> => isNewLine(snapshot, log, line + (parseSliceUri(uri)?.fromLine ?? 0));
 
 const dialectFor = (log: LogFile, slice: Slice | undefined): Dialect =>
   (slice ? viewThrough(log, slice) : log).dialect;

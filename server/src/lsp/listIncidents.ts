@@ -15,7 +15,8 @@ export async function listIncidents(
   const snapshot = await editor.workspace.snapshot(undefined, signal);
   const answer = await incidents(snapshot, params, { signal });
   void followUp.readForRoles(snapshot.ensembleIfBuilt?.partlyReadLogs ?? [], snapshot).catch(() => undefined);
-  followUp.prepareSessions(snapshot);
+  // In logs that keep growing, that would be repeated with each renewal.
+  if (!editor.watcher.isGrowing) followUp.prepareSessions(snapshot);
   const unassigned = findUnassigned(snapshot, answer.notes);
   const notes = await timeNotes(snapshot);
   const dataCopies = dataCopiesOf(snapshot).length;

@@ -2,6 +2,7 @@ import { withLineOnDisk } from '../features/correlate/lineOnDisk.ts';
 import { locateRecord, logLine, recordText } from '../features/logs/logLine.ts';
 import { allLogs } from '../features/merge/allLogs.ts';
 import { familyTemplate } from '../features/merge/familyTemplate.ts';
+import { type MergedLogs, newRows } from '../features/merge/newRows.ts';
 import { newEntries } from '../features/notes/newEntries.ts';
 import { notedLines } from '../features/notes/notedLines.ts';
 import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';
@@ -10,6 +11,8 @@ import {
   type LogLineAnswer,
   type MergedLog,
   type MergedParams,
+  type NewRows,
+  type NewRowsParams,
   type NoteEntryParams,
   type NotesAnswer,
   type NotesParams,
@@ -23,6 +26,9 @@ import { shareReporter } from './shareRead.ts';
 
 // Handlers for All Logs and for notes.
 
+/** New rows continue the last answer, so that they never wait for an analysis. */
+const lastMerged = new WeakMap<Editor, MergedLogs>();
+
 export async function mergeLogs(
   { editor, connection }: Context,
   params: MergedParams,
@@ -32,8 +38,26 @@ export async function mergeLogs(
   const snapshot = await editor.workspace.snapshot(undefined, signal);
   const noted = await notedLines(snapshot, { texts: editor.documents }, { signal });
   const pinned = noted.flatMap(({ original }) => original ?? []).concat(params.filter.pinned ?? []);
-  return allLogs(snapshot, { ...params, filter: { ...params.filter, pinned } }, { signal, progress });
+  return allLogs(
+    snapshot,
+    { ...params, filter: { ...params.filter, pinned } },
+    { signal, progress, onSources: (sources) => lastMerged.set(editor, { snapshot, sources }) },
+  );
 }
+
+export function listNewRows(
+  { editor }: Context,
+  params: NewRowsParams,
+  signal: AbortSignal,
+): Promise<NewRows> | null {
+  editor.workspace.checkFileLimit();
+  const [merged, { latest }] = [lastMerged.get(editor), editor.watcher];
+  return merged && latest ? newRows(merged, latest, params, { signal }) : null;
+}
+
+/** Returns the files with the lines that a held snapshot lacks. */
+const latestFiles = async ({ workspace }: Editor, held: Snapshot, uri: string): Promise<Snapshot> =>
+  workspace.snapshots.growth ? (await workspace.peek(sourceUriOf(uri))).snapshot : held;
 
 export async function describeLine(
   { editor }: Context,
@@ -41,9 +65,10 @@ export async function describeLine(
   signal: AbortSignal,
 ): Promise<LogLineAnswer> {
   const snapshot = await editor.workspace.snapshot(sourceUriOf(location.uri), signal);
-  const line = await lineInLog(editor, snapshot, location, signal);
-  const answer = await logLine(snapshot, line, { signal });
-  const family = await familyTemplate(await locateRecord(snapshot, line, { signal }));
+  const latest = await latestFiles(editor, snapshot, location.uri);
+  const line = await lineInLog(editor, latest, location, signal);
+  const answer = await logLine(snapshot, line, { signal, latest });
+  const family = await familyTemplate(await locateRecord(snapshot, line, { signal, latest }));
   return { ...answer, template: family ?? answer.template };
 }
 
@@ -52,7 +77,8 @@ export async function readRecordText(
   location: LineLocation,
   signal: AbortSignal,
 ): Promise<string[]> {
-  return recordText(await editor.workspace.snapshot(undefined, signal), location, { signal });
+  const snapshot = await editor.workspace.snapshot(undefined, signal);
+  return recordText(snapshot, location, { signal, latest: await latestFiles(editor, snapshot, '') });
 }
 
 export async function listNotes(
@@ -86,5 +112,5 @@ export async function lineInLog<Params>(
   signal: AbortSignal,
 ): Promise<Params> {
   const onDisk = await withLineOnDisk(snapshot, (uri) => documents.lines(uri), params, signal);
-  return fromSliceToLog(snapshot, onDisk, signal);
+  return fromSliceToLog(snapshot, onDisk, signal, (uri) => documents.all.get(uri)?.lineCount);
 }

@@ -23,6 +23,7 @@ import {
   type SliceParams,
   type SliceStateParams,
   type TimelineLineParams,
+  type UpdateOptions,
 } from '../protocol/index.ts';
 import type { PageParams } from '../protocol/page.ts';
 import { readCharts } from './chartRequests.ts';
@@ -58,9 +59,17 @@ import {
   writePrompt,
 } from './logRequests.ts';
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
-import { describeLine, listNotes, mergeLogs, readRecordText, writeNote } from './mergeRequests.ts';
+import {
+  describeLine,
+  listNewRows,
+  listNotes,
+  mergeLogs,
+  readRecordText,
+  writeNote,
+} from './mergeRequests.ts';
 import { shareReporter } from './shareRead.ts';
 import { findDefaultZone, listDays, withNotesText } from './timeRequests.ts';
+import { paced } from './watching/paced.ts';
 
 /**
  * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the
@@ -76,18 +85,32 @@ const request = <Params>(handler: Handler<Params>, fallback?: unknown): Request 
   fallback,
 });
 
+/** A request that a view repeats when the findings are renewed. Its work delays the next renewal. */
+const charged = <Params>(handler: Handler<Params>, fallback?: unknown): Request =>
+  request<Params>(
+    (context, params, signal) => context.editor.watcher.charge(() => handler(context, params, signal)),
+    fallback,
+  );
+
+/** A request that is answered from the logs as they are now, unless it is only an update. */
+const renewing = <Params>(handler: Handler<Params>, fallback?: unknown): Request =>
+  charged<Params>((context, params, signal) => {
+    if (!(params as UpdateOptions).isUpdate) context.editor.watcher.renew();
+    return handler(context, params, signal);
+  }, fallback);
+
 /** All requests that the server handles, by method. */
 export const requests: Readonly<Record<string, Request>> = {
   'textDocument/hover': request(hoverAt, null),
-  'textDocument/definition': request(definitionAt, []),
-  'textDocument/references': request(referencesAt, []),
-  'textDocument/implementation': request(otherLogsAt),
+  'textDocument/definition': renewing(definitionAt, []),
+  'textDocument/references': renewing(referencesAt, []),
+  'textDocument/implementation': renewing(otherLogsAt),
   'textDocument/documentHighlight': request(highlightsAt, []),
-  'textDocument/documentSymbol': request(outline, []),
-  'textDocument/foldingRange': request(folding, []),
+  'textDocument/documentSymbol': request(paced(outline), []),
+  'textDocument/foldingRange': request(paced(folding), []),
   'textDocument/semanticTokens/full': request(colours, { data: [] }),
   'textDocument/semanticTokens/range': request(colours, { data: [] }),
-  'textDocument/codeLens': request(lenses, []),
+  'textDocument/codeLens': request(paced(lenses), []),
   'textDocument/codeAction': request(
     (_, { textDocument, range }: CodeActionParams) => codeActions(textDocument.uri, range),
     [],
@@ -108,13 +131,13 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.trouble]: request(trouble, null),
   [customRequests.inventory]: request(countLogs, null),
   [customRequests.owners]: request(listServersOfLogs, null),
-  [customRequests.members]: request(addServers, null),
-  [customRequests.before]: request(listRowsBefore),
+  [customRequests.members]: charged(addServers, null),
+  [customRequests.before]: charged(listRowsBefore),
   [customRequests.zone]: request(findDefaultZone, null),
   [customRequests.days]: request(listDays),
   [customRequests.logs]: request(listLogs),
-  [customRequests.ask]: request(answerAssistant),
-  [customRequests.prompt]: request(writePrompt),
+  [customRequests.ask]: renewing(answerAssistant),
+  [customRequests.prompt]: renewing(writePrompt),
   [customRequests.evidence]: request(
     async ({ editor: { workspace } }, { correlation, all }: EvidenceParams, signal) =>
       evidenceToShare(
@@ -125,28 +148,31 @@ export const requests: Readonly<Record<string, Request>> = {
         all,
       ),
   ),
-  [customRequests.page]: request(({ editor, connection }, params: PageParams, signal) =>
+  [customRequests.page]: charged(({ editor, connection }, params: PageParams, signal) =>
     editorPage(params, editor.workspace, {
       signal,
       progress: shareReporter(connection, params.progressToken),
     }),
   ),
-  [customRequests.report]: request(reportText),
-  [customRequests.merged]: request(mergeLogs),
+  [customRequests.report]: renewing(reportText),
+  [customRequests.merged]: charged(mergeLogs),
+  [customRequests.newRows]: request(listNewRows, null),
   [customRequests.line]: request(describeLine),
   [customRequests.recordText]: request(readRecordText),
-  [customRequests.notes]: request(listNotes),
-  [customRequests.noteEntry]: request(writeNote),
-  [customRequests.timeline]: request(async ({ editor }, choice: EnsembleChoice, signal) =>
+  [customRequests.notes]: charged(listNotes),
+  [customRequests.noteEntry]: renewing(writeNote),
+  [customRequests.timeline]: charged(async ({ editor }, choice: EnsembleChoice, signal) =>
     timeline(await editor.workspace.snapshot(undefined, signal), { signal }, choice),
   ),
-  [customRequests.charts]: request(readCharts),
+  [customRequests.charts]: charged(readCharts),
   [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>
     timelineLine(await editor.workspace.snapshot(undefined, signal), params, { signal }),
   ),
-  [customRequests.slice]: request(({ editor }, params: SliceParams, signal) =>
-    cutSlice(editor.workspace, params, { signal }),
-  ),
+  [customRequests.slice]: request(({ editor }, params: SliceParams, signal) => {
+    // A time is looked up in a snapshot.
+    if ('at' in params && ('time' in params.at || 'instant' in params.at)) editor.watcher.renew();
+    return cutSlice(editor.workspace, params, { signal });
+  }),
   [customRequests.sliceState]: request(({ editor }, params: SliceStateParams, signal) =>
     sliceState(editor.workspace, params, signal),
   ),
@@ -179,13 +205,13 @@ export const requests: Readonly<Record<string, Request>> = {
 
 /** The handlers of `workspace/executeCommand`, by command. */
 export const commandRequests: Readonly<Record<string, Request>> = {
-  [commands.correlate]: request((context, params: CorrelateParams, signal) =>
+  [commands.correlate]: renewing((context, params: CorrelateParams, signal) =>
     correlateWithPartialResults(context, withNotesText(context, params), signal),
   ),
-  [commands.records]: request(recordsBetween),
-  [commands.session]: request(explainSession),
-  [commands.sessions]: request(listSessions),
-  [commands.nodes]: request(listNodes),
-  [commands.clocks]: request(measureClocks),
-  [commands.incidents]: request(listIncidents),
+  [commands.records]: renewing(recordsBetween),
+  [commands.session]: renewing(explainSession),
+  [commands.sessions]: renewing(listSessions),
+  [commands.nodes]: renewing(listNodes),
+  [commands.clocks]: renewing(measureClocks),
+  [commands.incidents]: renewing(listIncidents),
 };

@@ -9,7 +9,7 @@ import { cached } from '../log/cached.ts';
 import type { SessionAnswer } from '../protocol/session.ts';
 import type { SessionCatalogue } from '../workspace/sessions/sessionCatalogue.ts';
 import type { Context } from './context.ts';
-import { type DocumentInLog, type DocumentWithClock, withClock } from './documents.ts';
+import { type DocumentInLog, type DocumentWithClock, isNewerThan, withClock } from './documents.ts';
 import type { Editor } from './editor.ts';
 import { LateAnswers } from './lateAnswers.ts';
 
@@ -45,7 +45,7 @@ export async function sessionHover(
     (await answers.within(
       requestedAt + (followUp.hasReadLogs ? MAX_WAIT_WHEN_READ_MS : SESSION_WAIT_MS) - performance.now(),
       [id, uri, document.log, editor.workspace.settings],
-      (offer) => lookUp(id, document, editor, offer),
+      (offer) => lookUp(id, document, line, editor, offer),
     )) ?? NO_INFO;
   const { dialect } = documentWithClock ?? document;
   const located = tokenAt(document.source, dialect, { line, character });
@@ -94,11 +94,16 @@ function beginLookup(editor: Editor): AbortSignal {
 async function lookUp(
   id: bigint,
   document: DocumentInLog,
+  line: number,
   editor: Editor,
   offer: (partial: SessionInfo) => void,
 ): Promise<SessionInfo> {
   const signal = beginLookup(editor);
-  const snapshot = await editor.workspace.quickSnapshot(document.log);
+  let snapshot = await editor.workspace.quickSnapshot(document.log);
+  if (await isNewerThan(snapshot, document, line)) {
+    editor.watcher.renew();
+    snapshot = await editor.workspace.quickSnapshot(document.log);
+  }
   const documentWithClock = await withClock(document, snapshot);
   offer({ ...NO_INFO, documentWithClock });
   const offerFrom = (catalogue: SessionCatalogue): SessionInfo & { readonly answer: SessionAnswer } => {

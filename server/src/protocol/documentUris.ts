@@ -48,6 +48,12 @@ export function parseSliceUri(uri: string): Slice | undefined {
   }
 }
 
+/** Extends a slice to the lines of its document, which keeps its URI while it follows the end of its log. */
+export const grownSlice = (slice: Slice, documentLines = 0): Slice => ({
+  ...slice,
+  toLine: Math.max(slice.toLine, slice.fromLine + documentLines - 1),
+});
+
 /** Returns the URI of a slice's log, or any other URI unchanged. */
 export const sourceUriOf = (uri: string): string => parseSliceUri(uri)?.source ?? uri;
 

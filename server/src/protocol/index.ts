@@ -45,6 +45,7 @@ export {
   parseBundleUri,
   bundleUri,
   SLICE_SCHEME,
+  grownSlice,
   parseSliceUri,
   sourceUriOf,
 } from './documentUris.ts';

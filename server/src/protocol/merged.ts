@@ -55,6 +55,8 @@ export interface MergedParams {
   at?: number | undefined;
   /** Set to continue an answer at its `from` or `to`. */
   side?: 'earlier' | 'later';
+  /** A time that is read in any case, if its rows fit. */
+  covers?: { from: number; to: number } | undefined;
   /** Receives the share of the logs that has been read, from 0 to 1, as `$/progress`. */
   progressToken?: string;
 }
@@ -76,6 +78,12 @@ export interface MergedLog {
   /** The first matches of a search in text without dates. */
   undated: UndatedMatch[];
 }
+
+/** Asks for the rows that the logs of an answer have gained. */
+export type NewRowsParams = Pick<MergedParams, 'filter'> & Pick<MergedLog, 'sources'>;
+
+/** The new rows, and the same sources with their new sizes. A record that has gained lines comes again. */
+export type NewRows = Pick<MergedLog, 'sources' | 'rows'>;
 
 export interface MessageCount {
   template: string;
@@ -102,6 +110,8 @@ export interface MergedSource {
   hasWholeSeconds: boolean;
   /** The number of records in the whole log. */
   records: number;
+  /** The number of complete lines that were read. Without it, the log gets no new rows. */
+  lines?: number | undefined;
 }
 
 /** One record, on one line. */

@@ -7,9 +7,16 @@ import type { TextPattern } from './merged.ts';
  */
 export type SlicePosition = { line: number } | { byte: number } | { time: string } | { instant: number };
 
-/** Asks for a slice: around a position in a log, before or after another slice, or a known slice again. */
+/**
+ * Asks for a slice: around a position in a log, before or after another slice, or a known slice again. `end`
+ * extends a slice to the end of its log, or cuts a new one there if it would be twice the usual size.
+ */
 export type SliceParams = SliceOptions &
-  ({ source: string; at: SlicePosition } | { slice: string; step: 'earlier' | 'later' } | { slice: string });
+  (
+    | { source: string; at: SlicePosition }
+    | { slice: string; step: 'earlier' | 'later' | 'end' }
+    | { slice: string }
+  );
 
 export interface SliceOptions {
   /** The maximum size of a slice: 64 KiB to 16 MiB. Default: 2 MiB. */

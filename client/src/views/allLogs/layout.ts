@@ -79,6 +79,7 @@ export function layOut(
   { rows, sources, from = -Infinity, to = Infinity, total, zoneOffsetMinutes, notes, undated }: MergedLog,
   filter: LogFilter,
   findings: readonly MarkedFinding[],
+  isLive = false,
 ): Layout {
   const servers = sources.map(({ server }) => shortName(server));
   const names = sources.map((source) => (source.isServerLog ? undefined : logLabel(source)));
@@ -92,7 +93,9 @@ export function layOut(
   const summary = [counts, ...conditionsOf(filter, sources).map(({ label }) => label)];
   const lines: DocumentLine[] = [];
   const remark = (text: string): void => void lines.push({ text: asciiPunctuation(text) });
-  remark([counts, t('times in {0}', offsetText(zoneOffsetMinutes))].join(' · '));
+  // If the first line changed with each new row, VS Code would replace the whole text.
+  const heading = isLive ? t('New lines are added at the end') : counts;
+  remark([heading, t('times in {0}', offsetText(zoneOffsetMinutes))].join(' · '));
   for (const note of notes.slice(0, MAX_NOTES)) remark(note);
   if (notes.length > MAX_NOTES) remark(t('… {0} more', notes.length - MAX_NOTES));
   for (const match of undated) {
@@ -142,7 +145,8 @@ export const showsRecord = (
   row: MergedRow,
   sources: readonly MergedSource[],
   { uri, line = NaN }: Anchor,
-): boolean => row.line <= line && line <= (row.endLine ?? row.line) && sources[row.source]?.uri === uri;
+): boolean =>
+  line >= 0 && row.line <= line && line <= (row.endLine ?? row.line) && sources[row.source]?.uri === uri;
 
 /** Finds the document line of an anchor's record, or else the nearest in time. */
 export function lineOf({ lines }: Layout, sources: readonly MergedSource[], anchor: Anchor): number {
@@ -153,6 +157,30 @@ export function lineOf({ lines }: Layout, sources: readonly MergedSource[], anch
     if (distance < nearest.distance) nearest = { line, distance };
   }
   return nearest.line;
+}
+
+/** One state of the document. */
+export interface Content {
+  readonly merged: MergedLog;
+  readonly layout: Layout;
+}
+
+/** Finds a line of the document in a newer state. If it is gone, it returns the nearest in time. */
+export function movedLine(line: number, before: Content, { layout, merged }: Content): number {
+  const { lines } = before.layout;
+  if (line === 0 && before.merged.from === undefined) return 0;
+  const next = lines.findIndex(({ row }, index) => row && index >= line);
+  const row = lines[next]?.row ?? before.merged.rows.at(-1);
+  if (!row) return 0;
+  const anchor = { ...row, uri: before.merged.sources[row.source]?.uri };
+  // After a rotation, the record is in another file.
+  const rotated =
+    row.line < 0
+      ? layout.lines.findIndex((other) => other.row?.at === row.at && other.text === lines[next]?.text)
+      : -1;
+  const found = rotated < 0 ? lineOf(layout, merged.sources, anchor) : rotated;
+  const same = found + line - next;
+  return layout.lines[same]?.text === lines[line]?.text ? same : found;
 }
 
 /** Adds a row of an earlier answer to a newer one that lacks it. */

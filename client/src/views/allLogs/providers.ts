@@ -52,7 +52,7 @@ export function provideForAllLogs(
   );
 }
 
-function lensesOf({ filter, merged, layout, canUndo }: AllLogs): vscode.CodeLens[] {
+function lensesOf({ filter, merged, layout, canUndo, isLive }: AllLogs): vscode.CodeLens[] {
   const button = (title: string, command: string, argument?: unknown, line = 0): vscode.CodeLens =>
     new vscode.CodeLens(new vscode.Range(line, 0, line, 0), { title, command, arguments: [argument] });
   const conditions = conditionsOf(filter, merged.sources);
@@ -64,9 +64,13 @@ function lensesOf({ filter, merged, layout, canUndo }: AllLogs): vscode.CodeLens
     conditions.length > 0 && button(t('Show All'), FILTER_LOGS, { filter: {} }),
     canUndo && button(t('Undo Filter'), UNDO_FILTER),
     merged.notes.length > 0 && button(t('Show Files'), SHOW_FILES),
+    isLive && button(`$(fold-down) ${t('Follow the End')}`, GROW_ALL_LOGS, 'end'),
     merged.from !== undefined && button(`$(arrow-up) ${t('Earlier')}`, GROW_ALL_LOGS, 'earlier'),
     merged.to !== undefined &&
       button(`$(arrow-down) ${t('Later')}`, GROW_ALL_LOGS, 'later', layout.lines.length - 1),
+    isLive &&
+      merged.to !== undefined &&
+      button(`$(fold-down) ${t('Follow the End')}`, GROW_ALL_LOGS, 'end', layout.lines.length - 1),
   ].filter((lens) => lens !== false);
 }
 
@@ -98,7 +102,7 @@ interface ShownRecord extends LineLocation {
 function recordOn({ layout, merged }: AllLogs, line: number): ShownRecord | undefined {
   const { row, undated } = layout.lines[line] ?? {};
   const source = row && merged.sources[row.source];
-  return row && source ? { ...row, uri: source.uri, name: source.name } : undated;
+  return row && source && row.line >= 0 ? { ...row, uri: source.uri, name: source.name } : undated;
 }
 
 /** A record in its own log, or in a slice of it. `place` is set if the log has the word under the pointer. */

@@ -1,15 +1,26 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import type { LineLocation, LogFilter, MergedLog, MergedParams } from '#protocol';
+import {
+  isSearch,
+  type LineLocation,
+  type LogFilter,
+  type MergedLog,
+  type MergedParams,
+  type NewRows,
+  requests,
+} from '#protocol';
 import type { ServerProcess } from '../../connection/languageClient.ts';
 import { serveReadOnly } from '../../documents/readOnlyFiles.ts';
 import { requestMerged } from '../../connection/serverRequests.ts';
 import { encodeWithBom } from '../../documents/sliceFiles.ts';
+import { followEnd } from '../../navigation/followEnd.ts';
 import { IN_BACKGROUND } from '../../navigation/openDocument.ts';
 import { watchUser } from '../../navigation/watchUser.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { DEFAULT_FILTER, effectiveFilter } from './filters.ts';
 import { type Anchor, findingsToMark, type Layout, layOut, lineOf, withRow } from './layout.ts';
+import { followsEnd, keepPlace } from './place.ts';
+import { joined, withNewRows, withoutLinksTo } from './rows.ts';
 
 export const MERGED_SCHEME = 'log-lens-merged';
 
@@ -31,7 +42,7 @@ interface History {
 
 /** What to draw. Whatever is absent stays as it is. */
 interface Change {
-  readonly merged?: MergedLog;
+  readonly merged?: MergedLog | ((shown: MergedLog) => MergedLog);
   readonly filter?: LogFilter;
   readonly hasMoved?: () => boolean;
 }
@@ -39,14 +50,6 @@ interface Change {
 /** Whether the user had gone elsewhere by the time that a change was drawn. */
 interface Drawn {
   readonly hasMoved: boolean;
-}
-
-/** The records at the cursor and in the middle of the view. */
-interface Place extends Drawn {
-  readonly editor: vscode.TextEditor | undefined;
-  readonly cursor: Anchor;
-  readonly character: number;
-  readonly middle: Anchor | undefined;
 }
 
 const STATE_KEY = 'allLogs';
@@ -71,6 +74,8 @@ export class AllLogs implements vscode.Disposable {
   merged = NOTHING;
   layout: Layout = layOut(NOTHING, {}, []);
   shownFilter: LogFilter = {};
+  /** Whether a log has grown while the window was open. */
+  isLive = false;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChange = this.#changed.event;
   readonly #fileChanged = new vscode.EventEmitter<vscode.FileChangeEvent[]>();
@@ -85,6 +90,7 @@ export class AllLogs implements vscode.Disposable {
   #text = '';
   #modifiedAt = Date.now();
   #request: vscode.CancellationTokenSource | undefined;
+  #asking: Promise<MergedLog | undefined> | undefined;
   #restoring: Promise<void> | undefined;
   #drawing: Promise<Drawn> = Promise.resolve({ hasMoved: false });
   #edgeTimer: NodeJS.Timeout | undefined;
@@ -119,16 +125,15 @@ export class AllLogs implements vscode.Disposable {
       }),
       vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#growAtEdge(textEditor)),
       incidents.onDidAnswer(() => this.editor && this.#draw()),
-      vscode.workspace.onDidChangeConfiguration((change) => {
-        // A clock or a server may have been set.
-        if (this.editor && change.affectsConfiguration('logLens'))
-          void this.#load(this.#atCursor()).catch(() => undefined);
-      }),
     );
   }
 
   get filter(): LogFilter {
     return this.#history.state.filter;
+  }
+
+  get isLoaded(): boolean {
+    return this.merged !== NOTHING || this.#request !== undefined;
   }
 
   get canUndo(): boolean {
@@ -174,23 +179,77 @@ export class AllLogs implements vscode.Disposable {
     const more =
       at === undefined || !isIdle ? undefined : await this.#ask({ filter: this.shownFilter, at, side });
     if (!more) return false;
-    const [first, last] = side === 'earlier' ? [more, merged] : [merged, more];
-    const fits =
-      this.#text.length < MAX_CHARACTERS && JSON.stringify(more.sources) === JSON.stringify(merged.sources);
-    const joined = {
-      rows: first.rows.concat(last.rows),
-      from: first.from,
-      to: last.to,
-      total: first.total + last.total,
-      messages: first.messages.concat(last.messages),
-    };
-    await this.#draw({ merged: fits ? { ...merged, ...joined } : more });
+    const logsOf = ({ sources }: MergedLog): string => sources.map(({ uri }) => uri).join();
+    const fits = this.#text.length < MAX_CHARACTERS && logsOf(more) === logsOf(merged);
+    await this.#draw({ merged: fits ? joined(merged, more, side) : more });
     return true;
+  }
+
+  /** Puts the cursor on the last line of the logs, where it follows new lines. */
+  async showEnd(): Promise<void> {
+    if (this.merged.to !== undefined) await this.show({});
+    if (this.editor) followEnd(this.editor, true);
+  }
+
+  /** Waits until what the user has asked for is drawn. */
+  async whenIdle(): Promise<void> {
+    await this.#asking?.catch(() => undefined);
+    await this.#drawing;
+  }
+
+  /** Adds the lines that were written since the last answer. Returns false if the user's own request came between. */
+  append(): Promise<boolean> {
+    const fits = this.#text.length < MAX_CHARACTERS;
+    return this.#update(async (merged, filter) => (fits ? this.#withNewRows(merged, filter) : merged));
+  }
+
+  /** Reads the rows in view again, without progress. Returns false like {@link append}. */
+  reload(): Promise<boolean> {
+    return this.#update(async (merged, filter, editor) => {
+      const { start, end } = editor.visibleRanges[0] ?? editor.selection;
+      const anchors = [editor.selection.active, start, end].flatMap(({ line }) => this.anchorAt(line) ?? []);
+      const times = anchors.map(({ at }) => at);
+      const follows = followsEnd(editor, merged) || times.length === 0;
+      const at = follows ? undefined : times[1];
+      const covers = { from: Math.min(Number.MAX_VALUE, ...times), to: Math.max(0, ...times) };
+      const params: MergedParams = {
+        filter: { ...filter, pinned: follows ? [] : anchors.slice(0, 1) },
+        at,
+        covers,
+      };
+      const answer = await this.#server.requestIfRunning<MergedLog>(requests.merged, params);
+      return this.#withNewRows(answer ?? merged, filter);
+    });
+  }
+
+  unlink(replacedFile: string): void {
+    if (this.merged !== NOTHING) void this.#draw({ merged: (shown) => withoutLinksTo(replacedFile, shown) });
   }
 
   dispose(): void {
     this.#request?.cancel();
     this.#listeners.dispose();
+  }
+
+  async #update(
+    read: (merged: MergedLog, filter: LogFilter, editor: vscode.TextEditor) => Promise<MergedLog>,
+  ): Promise<boolean> {
+    const { merged, editor } = this;
+    if (!editor || this.#request || this.#history !== this.#answered) return false;
+    const asking = this.#asking;
+    const newer = await read(merged, effectiveFilter(this.shownFilter), editor);
+    if (asking !== this.#asking) return false;
+    if (newer !== merged) await this.#draw({ merged: (shown) => (shown === merged ? newer : shown) });
+    return this.merged === newer;
+  }
+
+  async #withNewRows(merged: MergedLog, filter: LogFilter): Promise<MergedLog> {
+    if (!this.isLive || merged.to !== undefined) return merged;
+    const more = await this.#server.requestIfRunning<NewRows>(requests.newRows, {
+      filter,
+      sources: merged.sources,
+    });
+    return more ? withNewRows(merged, more) : merged;
   }
 
   #atCursor(): History {
@@ -199,10 +258,17 @@ export class AllLogs implements vscode.Disposable {
 
   async #open(history: History, hasMoved: () => boolean): Promise<void> {
     const { anchor } = history.state;
+    // A new filter does not end following.
+    const follows =
+      this.isLive &&
+      this.editor &&
+      followsEnd(this.editor, this.merged) &&
+      anchor.at === this.cursor.at &&
+      !isSearch(this.filter);
     const outcome = await this.#load(history, hasMoved);
     if (!outcome || history !== this.#history) return;
     let { editor } = this;
-    const line = lineOf(this.layout, this.merged.sources, anchor);
+    const line = follows ? this.layout.lines.length - 1 : lineOf(this.layout, this.merged.sources, anchor);
     const selection = new vscode.Selection(line, 0, line, 0);
     if (outcome.hasMoved) {
       const options = { ...IN_BACKGROUND, selection };
@@ -254,11 +320,9 @@ export class AllLogs implements vscode.Disposable {
     this.#request?.cancel();
     const request = (this.#request = new vscode.CancellationTokenSource());
     try {
-      return await requestMerged(
-        this.#server,
-        { ...params, filter: effectiveFilter(params.filter) },
-        request,
-      );
+      const filter = effectiveFilter(params.filter);
+      const answer = requestMerged(this.#server, { ...params, filter }, request);
+      return await (this.#asking = answer.then((merged) => merged && this.#withNewRows(merged, filter)));
     } finally {
       if (this.#request === request) this.#request = undefined;
     }
@@ -281,57 +345,42 @@ export class AllLogs implements vscode.Disposable {
    */
   #draw(change: Change = {}): Promise<Drawn> {
     const draw = async (): Promise<Drawn> => {
-      const { merged: answer = this.merged, filter = this.shownFilter, hasMoved = () => false } = change;
+      const { merged: given = this.merged, filter = this.shownFilter, hasMoved = () => false } = change;
+      const answer = typeof given === 'function' ? given(this.merged) : given;
       const row = hasMoved() ? this.layout.lines[this.editor?.selection.active.line ?? -1]?.row : undefined;
       const merged = row ? withRow(answer, row, this.merged.sources[row.source]?.uri) : answer;
-      const layout = layOut(merged, filter, findingsToMark(this.#incidents.answer));
+      const layout = layOut(merged, filter, findingsToMark(this.#incidents.answer), this.isLive);
       const text = layout.lines.map((line) => line.text).join('\n');
-      const isNew = text !== this.#text;
       const lineBefore = this.editor?.selection.active.line;
-      const readPlace = (): Place => this.#place(row !== undefined || hasMoved(), lineBefore);
-      const { editor, cursor, character, middle, ...drawn } = isNew
-        ? await this.#setText(text, readPlace)
-        : readPlace();
-      [this.merged, this.layout, this.shownFilter] = [merged, layout, filter];
-      if (isNew && editor && middle) {
-        const [line = 0, centre = 0] = [cursor, middle].map((anchor) =>
-          lineOf(layout, merged.sources, anchor),
-        );
-        editor.selection = new vscode.Selection(line, character, line, character);
-        editor.revealRange(new vscode.Range(centre, 0, centre, 0), vscode.TextEditorRevealType.InCenter);
-      }
+      const drawn = await this.#setText(text, (isNew): Drawn => {
+        const { editor } = this;
+        const moved = row !== undefined || hasMoved() || editor?.selection.active.line !== lineBefore;
+        if (isNew && editor) keepPlace(editor, this, { merged, layout }, this.isLive);
+        [this.merged, this.layout, this.shownFilter] = [merged, layout, filter];
+        return { hasMoved: moved };
+      });
       this.#changed.fire();
       return drawn;
     };
     return (this.#drawing = this.#drawing.then(draw, draw));
   }
 
-  #place(hasMoved: boolean, lineBefore: number | undefined): Place {
-    const { editor, cursor } = this;
-    const [visible] = editor?.visibleRanges ?? [];
-    const { line, character = 0 } = editor?.selection.active ?? {};
-    const middle = visible && this.anchorAt((visible.start.line + visible.end.line) >> 1);
-    return { editor, cursor, character, middle, hasMoved: hasMoved || line !== lineBefore };
-  }
-
-  /**
-   * Resolves when VS Code has loaded the text, if the document is open. It reads the place at that moment, when
-   * the editor still has the cursor of the old text.
-   */
-  async #setText(text: string, readPlace: () => Place): Promise<Place> {
+  /** Calls `onLoaded` as VS Code loads the text, when the editor still has the cursor of the old one. */
+  async #setText(text: string, onLoaded: (isNew: boolean) => Drawn): Promise<Drawn> {
+    if (text === this.#text) return onLoaded(false);
     this.#text = text;
     this.#modifiedAt++;
-    if (!vscode.workspace.textDocuments.some(isAllLogs)) return readPlace();
+    if (!vscode.workspace.textDocuments.some(isAllLogs)) return onLoaded(true);
     let listener: vscode.Disposable | undefined;
-    const place = await new Promise<Place | undefined>((resolve) => {
+    const drawn = await new Promise<Drawn | undefined>((resolve) => {
       setTimeout(() => resolve(undefined), RELOAD_LIMIT_MS);
       listener = vscode.workspace.onDidChangeTextDocument(
-        ({ document }) => isAllLogs(document) && resolve(readPlace()),
+        ({ document }) => isAllLogs(document) && resolve(onLoaded(true)),
       );
       this.#fileChanged.fire([{ type: vscode.FileChangeType.Changed, uri: this.#uri }]);
     });
     listener?.dispose();
-    return place ?? readPlace();
+    return drawn ?? onLoaded(true);
   }
 }
 

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
+import type { ServerProcess } from '../../connection/languageClient.ts';
 import { type Step, stepText, visibleText } from '#protocol';
 import { SHOW_PAGE } from '../../commands/ids.ts';
 import { fileOf } from '../../correlation/correlations.ts';
@@ -15,7 +16,7 @@ const SEVERITIES = {
 };
 
 /** Shows the causes of the Incidents view in the Problems panel. */
-export function causeDiagnostics(view: IncidentsView): vscode.Disposable {
+export function causeDiagnostics(view: IncidentsView, server: ServerProcess): vscode.Disposable {
   const collection = vscode.languages.createDiagnosticCollection('logLens');
   const update = (): void => {
     const isOn = vscode.workspace.getConfiguration().get<boolean>(SETTING) !== false;
@@ -26,6 +27,7 @@ export function causeDiagnostics(view: IncidentsView): vscode.Disposable {
   return vscode.Disposable.from(
     collection,
     view.onDidAnswer(update),
+    server.onDidChangeLogs(({ replaced }) => replaced && collection.delete(vscode.Uri.parse(replaced))),
     // The range to underline depends on the text of the line, which is known only once the document is open.
     vscode.workspace.onDidOpenTextDocument(({ uri }) => collection.has(uri) && update()),
     vscode.workspace.onDidChangeConfiguration((change) => change.affectsConfiguration(SETTING) && update()),

@@ -21,9 +21,10 @@ export const incidentsView = (server: ServerProcess): IncidentsView =>
     children,
     treeItem,
     errorRow: (text) => ({ kind: 'error', text }),
-    summary: (answer) => {
-      const message = headingText(answer);
-      if (message === undefined) return {};
+    summary: (answer, note) => {
+      const heading = headingText(answer);
+      if (heading === undefined) return {};
+      const message = note === undefined ? heading : `${heading} · ${note}`;
       const count = answer.incidents.length + answer.problems.length;
       return count === 0 ? { message } : { message, badge: { value: count, tooltip: message } };
     },

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import type { NodesAnswer } from '#protocol';
+import type { NodesAnswer, UpdateOptions } from '#protocol';
 import { countText } from '../labels.ts';
 import type { ServerProcess } from '../../connection/languageClient.ts';
 import { requestNodes } from '../../connection/serverRequests.ts';
@@ -21,7 +21,7 @@ export const nodesView = (server: ServerProcess): NodesView =>
     children,
     treeItem,
     errorRow: (text) => ({ kind: 'note', text }),
-    summary: (answer) => ({ description: summary(answer) }),
+    summary: (answer, note) => ({ description: note ?? summary(answer) }),
   });
 
 /** Formats `5 servers, 12 logs`. */
@@ -38,9 +38,9 @@ function summary({ nodes, others }: NodesAnswer): string {
   );
 }
 
-async function requestServers(server: ServerProcess): Promise<NodesAnswer> {
+async function requestServers(server: ServerProcess, options: UpdateOptions): Promise<NodesAnswer> {
   const uri = vscode.window.activeTextEditor?.document.uri;
   // Without a workspace folder, use the logs next to the active one.
   const hasNoFolder = !vscode.workspace.workspaceFolders && uri?.scheme === 'file';
-  return requestNodes(server, hasNoFolder ? { uri: uri.toString() } : {});
+  return requestNodes(server, hasNoFolder ? { ...options, uri: uri.toString() } : options);
 }

@@ -11,6 +11,7 @@ import {
   ASSIGN_SERVER,
   COPY_INCIDENT,
   CORRELATE_INCIDENT,
+  REFRESH_INCIDENTS,
   SET_CLOCK,
   SHOW_ALL_LOGS,
   SHOW_PAGE,
@@ -19,14 +20,35 @@ import {
 import { findingsOf, indexOfTarget, promptSubjectOf, SUMMARY } from './subjects.ts';
 
 /** The commands that the bar above a page links to, besides those of the page. */
-export const BAR_COMMANDS = [COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE];
+export const BAR_COMMANDS = [COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE, REFRESH_INCIDENTS];
 
-/** Keeps the clicked row in view when the log that it opens takes half of the page's space. */
+/**
+ * Keeps the clicked row in view when the log that it opens takes half of the page's space. Applies an update to
+ * only the nodes that differ.
+ */
 const SCRIPT = `
 let clicked;
 addEventListener('click', ({ target }) => { clicked = target.closest('a')?.closest('li, tr'); }, true);
 addEventListener('wheel', () => { clicked = undefined; });
 addEventListener('resize', () => clicked?.scrollIntoView({ block: 'nearest' }));
+function patch(old, next) {
+  if (old.isEqualNode(next)) return;
+  if (old.nodeName !== next.nodeName || !old.attributes) return old.replaceWith(next);
+  for (const { name } of [...old.attributes]) if (name !== 'open' && !next.hasAttribute(name)) old.removeAttribute(name);
+  for (const { name, value } of next.attributes) if (name !== 'open') old.setAttribute(name, value);
+  const [before, after] = [[...old.childNodes], [...next.childNodes]];
+  while (before.length && before.at(-1).nodeName === after.at(-1)?.nodeName) patch(before.pop(), after.pop());
+  const rest = old.childNodes[before.length] ?? null;
+  after.forEach((node, index) => (before[index] ? patch(before[index], node) : old.insertBefore(node, rest)));
+  for (const node of before.slice(after.length)) node.remove();
+}
+addEventListener('DOMContentLoaded', () => {
+  addEventListener('message', ({ data: { html, note } }) => {
+    document.getElementById('renew').textContent = note ?? '';
+    if (html) patch(document.getElementById('page'), new DOMParser().parseFromString(html, 'text/html').getElementById('page'));
+  });
+  acquireVsCodeApi().postMessage('ready');
+});
 `;
 
 /** The same for every page, because VS Code reloads a page whose HTML has changed. */
@@ -49,8 +71,9 @@ export const pageDocument = (
 <script nonce="${NONCE}">${SCRIPT}</script>
 </head>
 <body>
-${bar}
-<main>${body}</main>
+<div id="page">${bar}
+<main>${body}</main></div>
+<a id="renew" href="command:${REFRESH_INCIDENTS}"></a>
 </body>
 </html>`;
 
@@ -134,6 +157,7 @@ td.phrases:nth-child(3) { min-width: 13em; }
 pre a { font-family: var(--vscode-font-family); white-space: nowrap; }
 .story p { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
 .story tr:not(:has(a)) p { display: block; } .story code { font-size: .88em; } tr { scroll-margin: .5rem; }
+#renew { position: fixed; right: 0; bottom: 0; padding: .2em .8em; border: 1px solid var(--line); background: var(--page); } #renew:empty { display: none; }
 html { scrollbar-gutter: stable; }
 a.place, a.place code { color: var(--vscode-textLink-foreground); }
 `;

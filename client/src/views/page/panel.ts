@@ -14,6 +14,7 @@ import { requestWithProgress } from '../../connection/serverRequests.ts';
 import { timeFormatOf } from '../incidents/branches.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { groupOutside } from '../otherLogsGroup.ts';
+import type { Renewals } from '../renewals.ts';
 import { BAR_COMMANDS, pageBar, pageDocument } from './document.ts';
 import { needsIncidents, promptSubjectOf, subjectOf, SUMMARY } from './subjects.ts';
 
@@ -27,18 +28,25 @@ const DRAFT_WAIT_MS = 500;
 export class IncidentPage implements vscode.Disposable {
   readonly #server: ServerProcess;
   readonly #incidents: IncidentsView;
+  readonly #renewals: Renewals;
   readonly #subscription: vscode.Disposable;
   #panel: vscode.WebviewPanel | undefined;
   #target = SUMMARY;
   #drawn: PageTarget | undefined;
+  /** The newest state of the page, which may have been sent as a message. */
+  #html = '';
   #cancellation: vscode.CancellationTokenSource | undefined;
   #latestUpdate: Promise<EditorPage | undefined> | undefined;
 
-  constructor(server: ServerProcess, incidents: IncidentsView) {
+  constructor(server: ServerProcess, incidents: IncidentsView, renewals: Renewals) {
     this.#server = server;
     this.#incidents = incidents;
+    this.#renewals = renewals;
     // Errors are ignored, because the next list of incidents triggers another update.
-    this.#subscription = incidents.onDidAnswer(() => this.#panel && this.#update().catch(() => undefined));
+    this.#subscription = vscode.Disposable.from(
+      incidents.onDidAnswer(() => this.#panel && this.#update().catch(() => undefined)),
+      renewals.onDidChangeNote(() => this.#post()),
+    );
   }
 
   /** Shows a page, and returns it. With `keepsFocus`, the focus stays in the list that it was chosen from. */
@@ -85,6 +93,10 @@ export class IncidentPage implements vscode.Disposable {
         localResourceRoots: [],
       },
     );
+    // VS Code reloads a page that was hidden, and the page then asks for its newest state.
+    panel.webview.onDidReceiveMessage(() =>
+      this.#post(this.#html === panel.webview.html ? undefined : this.#html),
+    );
     panel.onDidDispose(() => {
       this.#panel = this.#drawn = undefined;
       this.#cancellation?.cancel();
@@ -118,7 +130,7 @@ export class IncidentPage implements vscode.Disposable {
     const isDrawn = JSON.stringify(target) === JSON.stringify(this.#drawn);
     const draw = (page: EditorPage): EditorPage => {
       if (token.isCancellationRequested) return page;
-      this.#draw(page, pageBar(target, answer));
+      this.#draw(page, pageBar(target, answer), isNewPage);
       this.#drawn = target;
       return page;
     };
@@ -152,11 +164,20 @@ export class IncidentPage implements vscode.Disposable {
     return page ?? this.#requestPage({ ...params, isDraft: true, isCancelled: true }, token);
   }
 
-  /** Displays a page. VS Code ignores unchanged HTML, so such an update keeps the scroll position. */
-  #draw(page: EditorPage, bar: string): void {
+  /** Displays a page. An update is applied in place, so that the reader keeps position, focus and open sections. */
+  #draw(page: EditorPage, bar: string, isNewPage: boolean): void {
+    const html = pageDocument(page, bar, vscode.env.language);
     if (!this.#panel) return;
     this.#panel.title = page.title;
-    this.#panel.webview.html = pageDocument(page, bar, vscode.env.language);
+    const { webview } = this.#panel;
+    if (isNewPage && html !== webview.html) webview.html = html;
+    else if (html !== this.#html) this.#post(html);
+    this.#html = html;
+  }
+
+  #post(html?: string): void {
+    const { note } = this.#renewals;
+    void this.#panel?.webview.postMessage({ html, note: note && `${note} · ${t('Refresh')}` });
   }
 }
 

@@ -38,6 +38,7 @@ ${button('in', '+', t('Zoom in (W)'))}${button('out', '−', t('Zoom out (S)'))}
 </div>
 <ul id="legend" aria-label="${t('Legend')}"></ul>
 <p id="keys" hidden>${t('N, P: next or previous incident · ← →: previous or next event · ↑ ↓: select a server · Enter: open the log line (twice to focus it) · W, S: zoom · A, D: pan · F: zoom to selection · 0: show all · T: table · Escape: clear selection')}</p>
+<button id="renew" hidden></button>
 <table><tbody></tbody></table>
 <script nonce="${nonce}" src="${uri('timeline.js')}"></script>
 </body>

@@ -67,6 +67,7 @@ export class TimelinePanel {
   readonly #closed = new vscode.CancellationTokenSource();
   #latestChartsToken = '';
   #isReady = false;
+  #hasCharts = false;
   #messages: readonly ChartedMessage[] = [];
   #choice: EnsembleChoice = {};
   /** Set only if the logs come from several ensembles. */
@@ -95,6 +96,8 @@ export class TimelinePanel {
       vscode.workspace.onDidChangeConfiguration((change) => {
         if (this.#isReady && change.affectsConfiguration('logLens.timeline')) void this.#sendCharts();
       }),
+      services.renewals.onDidChangeNote(() => this.#sendRenewalNote()),
+      services.renewals.onDidRenew(() => this.#panel.visible && void this.#sendTimeline()),
       services.notes.onDidChange(() => this.#sendNotes()),
       services.bundles.onDidChange(() => this.#isReady && void this.#sendTimeline()),
       services.server.onDidLearnMore(({ uris }) => {
@@ -109,6 +112,11 @@ export class TimelinePanel {
     const others = this.#messages.filter(({ template }) => template !== message.template);
     this.#messages = [...others, message].slice(-MAX_MESSAGES);
     if (this.#isReady) void this.#sendCharts();
+  }
+
+  #sendRenewalNote(): void {
+    const { note } = this.#services.renewals;
+    this.#post({ type: 'behind', text: note ? `${note} · ${t('Refresh')}` : '' });
   }
 
   #sendNotes(): void {
@@ -134,6 +142,8 @@ export class TimelinePanel {
       case 'ready':
         if (this.#pendingTarget) this.#post(this.#pendingTarget);
         return this.#sendTimeline();
+      case 'renew':
+        return this.#services.incidents.refresh();
       case 'open':
         return this.#openLine(message.serverInstant, message.focus);
       case 'openLine':
@@ -165,18 +175,20 @@ export class TimelinePanel {
     if (choice !== this.#choice) return this.#sendTimeline();
     const shown = timeline?.ensembles?.shown;
     this.#panel.title = shown === undefined ? t('Timeline') : `${t('Timeline')} · ${visibleText(shown)}`;
+    const isUpdate = this.#isReady && this.#hasCharts && shown === this.#shownEnsemble;
     this.#shownEnsemble = shown;
     this.#isReady = true;
     if (vscode.l10n.bundle) this.#post({ type: 'texts', texts: vscode.l10n.bundle });
     this.#post({ type: 'timeline', timeline });
     this.#sendNotes();
+    this.#sendRenewalNote();
     if (this.#pendingTarget) this.#post(this.#pendingTarget);
     this.#pendingTarget = undefined;
-    if (timeline) await this.#sendCharts();
+    if (timeline) await this.#sendCharts(isUpdate);
   }
 
   /** Sends the charts as they are read. They follow the timeline, because they need a pass over whole logs. */
-  async #sendCharts(): Promise<void> {
+  async #sendCharts(isUpdate = false): Promise<void> {
     const client = await this.#services.server.client();
     const ensemble = this.#shownEnsemble;
     const progressToken = (this.#latestChartsToken = crypto.randomUUID());
@@ -190,10 +202,12 @@ export class TimelinePanel {
     const received = (): Chart[] => partial.flatMap((chart) => chart ?? []);
     const listener = client.onProgress(CHART_PROGRESS, progressToken, ({ position, chart }) => {
       partial[position] = chart;
-      show(received());
+      // An update keeps the old charts until all new ones are there.
+      if (!isUpdate) show(received());
     });
     try {
       show(await client.sendRequest<Chart[]>(requests.charts, params, token));
+      this.#hasCharts = true;
     } catch (error) {
       show(received().filter(({ percentRead }) => percentRead === undefined));
       if (!token.isCancellationRequested) throw error;

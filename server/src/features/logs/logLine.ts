@@ -11,6 +11,7 @@ import type { LogLineAnswer } from '../../protocol/merged.ts';
 import { recordsBetween } from '../../reading/records/recordsBetween.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { withNewLines } from '../../workspace/clocks/withNewLines.ts';
 import { resolveExportLine, resolveLine } from '../../workspace/resolveLine.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { leadIn, logToRead } from '../merge/filteredRecords.ts';
@@ -23,21 +24,27 @@ export interface LocatedRecord extends DatedLog {
   readonly at: Instant | undefined;
 }
 
+interface LineOptions extends TaskControl {
+  /** The files as they are now, if the line may be newer than the snapshot. */
+  readonly latest?: Snapshot;
+}
+
 /** Finds the record on a line of any log. Rejects with {@link CannotAnswer} or the signal's reason. */
 export async function locateRecord(
   snapshot: Snapshot,
   { uri, line: requested }: LineLocation,
-  control: TaskControl,
+  { latest = snapshot, ...control }: LineOptions,
 ): Promise<LocatedRecord> {
-  const file = snapshot.findAny(uri);
+  const file = latest.findAny(uri);
   const found =
     file &&
     (await (isLog(file)
-      ? resolveLine(snapshot, file, requested, control)
-      : resolveExportLine(snapshot, file, requested, control)));
+      ? resolveLine(latest, file, requested, control)
+      : resolveExportLine(latest, file, requested, control)));
   if (found) {
     const { log, line } = found;
-    const dated = findLogOrDataFile(await allDatedLogs(snapshot, control), log.uri);
+    const analysed = findLogOrDataFile(await allDatedLogs(snapshot, control), log.uri);
+    const dated = analysed && (await withNewLines(analysed, snapshot, latest));
     // Editors show an empty line after the last one.
     const record =
       dated && ((await recordOnLine(dated.log, line)) ?? (await recordOnLine(dated.log, line - 1)));
@@ -53,7 +60,7 @@ export const instantOf = (record: LogRecord, dated: DatedLog): Instant | undefin
 export async function logLine(
   snapshot: Snapshot,
   location: LineLocation,
-  control: TaskControl,
+  control: LineOptions,
 ): Promise<LogLineAnswer> {
   const located = await locateRecord(snapshot, location, control);
   const { log, node, record, at } = located;
@@ -68,7 +75,7 @@ const MAX_TEXT_COLUMNS = 2_000;
 export async function recordText(
   snapshot: Snapshot,
   location: LineLocation,
-  control: TaskControl,
+  control: LineOptions,
 ): Promise<string[]> {
   const { log, record, line } = await locateRecord(snapshot, location, control);
   const lines = await readLines(log, line, Math.min(record.endLine, line + MAX_TEXT_LINES - 1));

@@ -4,6 +4,8 @@ import { countBelow } from '../../log/bisect.ts';
 import { stamp } from '../../log/instant.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import { isSearch, type MergedLog, type MergedParams, type MergedRow } from '../../protocol/merged.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
+import { bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../logs/unread.ts';
@@ -32,7 +34,7 @@ const LIMITS = {
 const MAX_STEP_BLOCKS = 512;
 const FEW_ROWS = 2_000;
 /** A message that comes less often keeps its rows, so that one sees what came just before an event. */
-const MAX_FLOOD_GAP_MS = 5_000;
+export const MAX_FLOOD_GAP_MS = 5_000;
 const MAX_MESSAGES = 300;
 
 /**
@@ -41,8 +43,8 @@ const MAX_MESSAGES = 300;
  */
 export async function allLogs(
   snapshot: Snapshot,
-  { filter: options, at, side }: MergedParams,
-  { signal, progress }: TaskControl = {},
+  { filter: options, at, side, covers }: MergedParams,
+  { signal, progress, onSources }: TaskControl & { onSources?: (sources: MergeSource[]) => void } = {},
   limits = LIMITS,
 ): Promise<MergedLog> {
   const { sources, notes } = await mergeSources(snapshot, { signal });
@@ -70,7 +72,9 @@ export async function allLogs(
     const goesBack = (): boolean => side !== 'later' && from > -Infinity;
     const goesOn = (): boolean => side !== 'earlier' && to < Infinity;
     const isEnough = (): boolean =>
-      rows.length >= wantedRows || (!readsAll && filter.counts.parsed >= limits.parsed);
+      covers && (from > covers.from || to <= covers.to)
+        ? rows.length >= limits.rows
+        : rows.length >= wantedRows || (!readsAll && filter.counts.parsed >= limits.parsed);
     for (let step = limits.stepBlocks; (goesBack() || goesOn()) && !isEnough();) {
       const first = countBelow(starts, from) - step;
       const start = !goesBack() ? from : first > 0 ? (starts[first] ?? from) : -Infinity;
@@ -89,14 +93,15 @@ export async function allLogs(
         step = Math.min(MAX_STEP_BLOCKS, 2 * step);
     }
     const undated = await searchUndatedText(snapshot, sources, filter, { signal });
+    onSources?.(sources);
     return {
-      sources: sources.map((source) => ({
+      sources: await mapConcurrently(sources, 1, async (source) => ({
         uri: source.log.uri,
         name: asciiPunctuation(snapshot.nameOf(source.log.uri)),
         server: serverLabel(source, snapshot),
         ...(source.program !== undefined && { program: source.program }),
         hasWholeSeconds: source.log.dialect.resolution >= 1000,
-        records: source.timeIndex.recordCounts.reduce((sum, count) => sum + count, 0),
+        ...(await extentOf(source)),
         isServerLog: source.log.dialect.catalogue !== undefined,
       })),
       rows,
@@ -111,6 +116,17 @@ export async function allLogs(
       undated: undated.matches,
     };
   });
+}
+
+/** Counts the records of a log, and the lines that are complete. Its last line may be half written. */
+export async function extentOf({ log, timeIndex }: MergeSource): Promise<{ records: number; lines: number }> {
+  const { recordCounts, offsets, lines, count } = timeIndex;
+  const readEnd = (): Promise<Buffer> => log.read((source) => bytesAt(source, (offsets[count] ?? 0) - 1, 1));
+  const end = (log.decoded ?? log.compressed) ? '\n' : await readEnd().then(String, () => '\n');
+  return {
+    records: recordCounts.reduce((sum, records) => sum + records, 0),
+    lines: (lines[count] ?? 0) - Number(end !== '\n'),
+  };
 }
 
 /** Returns the largest number below an instant, so that consecutive steps share no record. */

@@ -13,7 +13,7 @@ export async function familyTemplate(dated: LocatedRecord): Promise<string | und
   if (record.kind !== undefined || at === undefined) return undefined;
   const counts = new TemplateCounts();
   const template = counts.add(record, 0);
-  const tables = [...(await usualMessages(dated)).files];
+  const tables = [...(await usualMessages(dated.analysed ?? dated)).files];
   const timeIndex = await dated.log.timeIndex();
   const log = { dated, timeIndex };
   const own = countBelow(timeIndex.offsets, record.byteOffset + 1) - 1;

@@ -34,12 +34,14 @@ export async function* filteredRecords(
   filter: RecordFilter,
   yielder: Yielder,
 ): AsyncGenerator<readonly TracedRecord[]> {
-  const { log, clock, timeIndex } = source;
+  const { log, clock, timeIndex, fromLine = 0 } = source;
   const { dialect } = log;
   const [from, to] = [boundToStamp(clock, span.from), boundToStamp(clock, span.to)];
   if (!timeIndex.range || timeIndex.range.min > to || timeIndex.range.max < from) return;
   const start = dialect.memory && span.leadsIn ? leadIn(timeIndex, from) : from;
-  const all = blocksWhere(timeIndex, (min, max) => min <= to && max >= start);
+  const all = blocksWhere(timeIndex, (min, max) => min <= to && max >= start).filter(
+    (index) => (timeIndex.lines[index + (dialect.memory ? 2 : 1)] ?? Infinity) >= fromLine,
+  );
   const mark = filter.markFor(source);
   const candidates = new Set(await candidateBlocks(source, all, filter, yielder));
   // A block at either end is always read, because the index cannot say how many of its records are in the span.
@@ -69,7 +71,7 @@ export async function* filteredRecords(
   for await (const batch of batches) {
     const kept = await filter.keep(
       source,
-      batch.filter(({ record }) => record.stamp >= from),
+      batch.filter(({ record }) => record.stamp >= from && record.endLine >= fromLine),
     );
     if (kept.length > 0) yield kept;
   }

@@ -185,7 +185,7 @@ export class RecordFilter {
     this.counts.parsed += batch.length;
     if (!this.includes(log)) return [];
     const { hidesRoutine, level = 'TRACE', logs = [], notLogs = [] } = this.#options;
-    const isRoutine = hidesRoutine ? await this.#routineTest(log) : undefined;
+    const isRoutine = hidesRoutine ? await this.#routineTest(log.analysed ?? log) : undefined;
     const candidates = batch.filter(
       ({ record, lines }) =>
         (logs.length === 0 || namesLog(logs, log.log.uri, lines)) &&

@@ -30,6 +30,8 @@ export interface MergeSource extends DatedLog {
   readonly host?: string | undefined;
   /** Names the clients of the sessions in its rows. */
   readonly addresses?: AddressBook | undefined;
+  /** If set, the records that end before this line are left out. */
+  readonly fromLine?: number;
 }
 
 export const hasDates = ({ log: { dialect }, clock }: DatedLog): boolean =>

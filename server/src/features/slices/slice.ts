@@ -59,6 +59,9 @@ export async function cutSlice(
     const timeIndex = await log.timeIndex(control);
     const lines = timeIndex.lines[timeIndex.count] ?? 0;
     const line = Math.max(0, Math.min(target.line, lines - 1));
+    const end = { toByte: sizeOf(timeIndex), toLine: lines };
+    if (requestedSlice && target.line === Infinity && end.toByte - requestedSlice.fromByte <= 2 * bytes)
+      return buildAnswer(workspace, log, { ...requestedSlice, ...end }, { line }, control);
     const range = await log.read((from) =>
       cutAround(from, timeIndex, { ...target, line, bytes }, control.signal),
     );
@@ -99,7 +102,8 @@ async function withLog<Answer>(
 }
 
 /** Returns the first new line of the next slice, and the share of the slice that may precede that line. */
-function adjacentTarget(previous: Slice, step: 'earlier' | 'later'): { line: number; lead: number } {
+function adjacentTarget(previous: Slice, step: 'earlier' | 'later' | 'end'): { line: number; lead: number } {
+  if (step === 'end') return { line: Infinity, lead: 1 - OVERLAP_SHARE };
   return step === 'later'
     ? { line: previous.toLine, lead: OVERLAP_SHARE }
     : { line: previous.fromLine - 1, lead: 1 - OVERLAP_SHARE };

@@ -2,7 +2,7 @@ import { t } from '@vscode/l10n';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile, type Unusable } from '../../files/logFile.ts';
 import { isSliceCurrent } from '../../files/slices/sliceText.ts';
-import { type Slice, parseSliceUri } from '../../protocol/documentUris.ts';
+import { grownSlice, type Slice, parseSliceUri } from '../../protocol/documentUris.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 
 /**
@@ -14,12 +14,14 @@ export async function fromSliceToLog<Params>(
   snapshot: Snapshot,
   params: Params,
   signal?: AbortSignal,
+  lineCountOf?: (uri: string) => number | undefined,
 ): Promise<Params> {
   const fields = (params ?? {}) as { uri?: unknown; line?: unknown; fromLine?: unknown; toLine?: unknown };
   const slice = typeof fields.uri === 'string' ? parseSliceUri(fields.uri) : undefined;
   if (!slice) return params;
   await checkSlice(slice, snapshot.findAny(slice.source), snapshot.nameOf(slice.source), signal);
-  const location = { uri: slice.source, line: lineInSource(slice, fields.line) };
+  const shown = grownSlice(slice, lineCountOf?.(String(fields.uri)));
+  const location = { uri: slice.source, line: lineInSource(shown, fields.line) };
   if (location.line !== undefined) return { ...params, ...location };
   return {
     ...params,

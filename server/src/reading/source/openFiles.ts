@@ -1,5 +1,6 @@
 import { type ByteSource, sourceOfFile } from './byteSource.ts';
 import { OpenedFile } from './openedFile.ts';
+import { parseFingerprint } from './quickFileCalls.ts';
 
 /** How long an unused file stays open. A user who steps through results reads it again within seconds. */
 const KEEP_OPEN_MS = 2_000;
@@ -24,12 +25,17 @@ export interface CachedFileHandle {
 
 /**
  * Keeps the file at `path` open between reads. Another `version`, such as a file that replaced it, is opened
- * separately.
+ * separately. A file that grows keeps the size of its version, so that all readers see the same lines.
  */
 export function cachedFile(path: string, version: string): CachedFileHandle {
   const key = `${version}\n${path}`;
+  const size = parseFingerprint(version)?.size ?? Infinity;
+  const upToSize = (source: ByteSource): ByteSource => ({
+    size,
+    read: (into, position) => source.read(into.subarray(0, Math.max(0, size - position)), position),
+  });
   return {
-    read: (use) => withCachedFile(key, path, use),
+    read: (use) => withCachedFile(key, path, (source) => use(source.size > size ? upToSize(source) : source)),
   };
 }
 

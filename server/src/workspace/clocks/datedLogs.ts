@@ -22,6 +22,8 @@ export interface DatedLog {
   readonly writerName?: string;
   /** The name from its nearest folder, if `node` is another. Filters may use either. */
   readonly folderName?: string | undefined;
+  /** For a log with lines that are not analysed yet: the log without them. */
+  readonly analysed?: DatedLog;
 }
 
 /** The clock errors of logs, by URI. */
