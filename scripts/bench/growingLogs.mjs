@@ -91,7 +91,7 @@ async function openViews(server, onRow) {
     },
   };
   server.onNotification = (_, { hasGrown, isDue }) => {
-    if (hasGrown) merge('logLens/newRows');
+    if (hasGrown) void merge('logLens/newRows');
     if (isDue) renewing = renewing.then(renew).then(() => views.renewals++);
   };
   return views;

@@ -41,7 +41,7 @@ async function watch(test: TestContext, options: EditorOptions = {}): Promise<Wa
     'zk1/messages': [1, 2, 3].map((n) => `Oct 24 10:00:0${n} zk1 cron[7]: job ${n}\n`).join(''),
   });
   const client = await connectClient({ folders: [folder], watchesLogs: true, ...options });
-  test.after(() => client.connection.sendRequest('shutdown').then(client.dispose));
+  test.after(() => client.connection.sendRequest('shutdown').then(() => client.dispose()));
   await client.connection.sendNotification('logLens/openTabs', { uris: [folder.uri(LOG)] });
   const changes: LogChanges[] = [];
   client.connection.onNotification('logLens/changed', (change: LogChanges) => void changes.push(change));

@@ -13,12 +13,12 @@ const FIRST_SEED = Number(process.env['SEED'] ?? 1);
 const TRIALS = Number(process.env['TRIALS'] ?? 3);
 
 /** Asks as the views do when they are told to, which is never a reason to read more. */
-const answersOf = async ({ execute, connection }: Client): Promise<object> => ({
-  incidents: await execute('logLens.incidents', { isUpdate: true }),
-  nodes: await execute('logLens.nodes', { isUpdate: true }),
-  timeline: await connection.sendRequest('logLens/timeline', {}),
-  allLogs: await connection.sendRequest('logLens/merged', { filter: { hidesRoutine: true } }),
-  correlation: await execute('logLens.correlate', {
+const answersOf = async (client: Client): Promise<object> => ({
+  incidents: await client.execute('logLens.incidents', { isUpdate: true }),
+  nodes: await client.execute('logLens.nodes', { isUpdate: true }),
+  timeline: await client.connection.sendRequest('logLens/timeline', {}),
+  allLogs: await client.connection.sendRequest('logLens/merged', { filter: { hidesRoutine: true } }),
+  correlation: await client.execute('logLens.correlate', {
     time: '17:48:45',
     scope: 'workspace',
     provisional: false,
@@ -36,7 +36,7 @@ describe('after appends and rotations, a running server answers like a new one',
       const replay = new Replay('samples/recorded/incident', (name) => folder.at(name));
       replay.until('48:50');
       const running = await connectClient({ folders: [folder], watchesLogs: true });
-      test.after(() => running.connection.sendRequest('shutdown').then(running.dispose));
+      test.after(() => running.connection.sendRequest('shutdown').then(() => running.dispose()));
       const changes: LogChanges[] = [];
       running.connection.onNotification('logLens/changed', (change: LogChanges) => void changes.push(change));
       await answersOf(running);
@@ -50,7 +50,7 @@ describe('after appends and rotations, a running server answers like a new one',
         if (!rotates && !hasGrown) continue;
         while (!changes.some(({ isDue }) => isDue)) await setTimeout(20, undefined, { signal: test.signal });
         const fresh = await connectClient({ folders: [folder] });
-        const expected = await answersOf(fresh).finally(fresh.dispose);
+        const expected = await answersOf(fresh).finally(() => fresh.dispose());
         assert.deepEqual(await answersOf(running), expected);
       }
     });
