@@ -327,7 +327,7 @@ describe('the incident page', () => {
       [...bar.matchAll(/>([^<]+)<\/a>/g)].map(([, texts]) => texts),
       ['Summary', '‹', 'All Logs', 'Timeline', 'Correlate', 'Copy', 'Ask an Assistant'],
     );
-    assert.match(bar, /2 of 2/);
+    assert.match(bar, / Incident 2 /);
   });
 
   it('of a problem links to the logs around it, unless its lines have no time', () => {

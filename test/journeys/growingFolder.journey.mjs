@@ -36,8 +36,9 @@ const waitForLine = (workbench, distance, pattern) =>
 
 async function followSearch(workbench, write) {
   await workbench.runCommand('Search or Filter All Logs…');
-  await workbench.page.locator('.quick-input-list-checkbox').first().waitFor();
+  await workbench.page.getByPlaceholder('Type a text or a /pattern/').waitFor();
   await workbench.fillInput('wanted');
+  await workbench.page.locator('.quick-input-title', { hasText: 'Enter searches' }).waitFor();
   await workbench.press('Enter');
   await eventually(workbench.statusBarText, (text) => text.includes('"wanted"'), 'the search');
   await workbench.page.getByRole('button', { name: 'Follow the End' }).click();

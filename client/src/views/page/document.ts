@@ -97,7 +97,7 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
     target.is !== 'summary' && link(t('Summary'), SHOW_PAGE, SUMMARY),
     finding &&
       findings.length > 1 &&
-      `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${t('{number} of {count}', { number: index + 1, count: findings.length })} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
+      `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${'kind' in finding ? t('Incident {0}', answer.incidents.indexOf(finding) + 1) : t('Problem')} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
     target.is === 'summary' && answer.span && link(t('Unusual'), SHOW_PAGE, { is: 'unusual' }),
     target.is === 'unusual' && target.about && link(t('Back'), SHOW_PAGE, target.about),
     ...viewLinks(
