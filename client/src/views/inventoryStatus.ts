@@ -3,7 +3,7 @@ import * as vscode from 'vscode';
 import { type InventoryAnswer, requests } from '#protocol';
 import { countText } from './labels.ts';
 import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
-import { hasZooKeeperLogs } from '../detection/clientLogs.ts';
+import { hasZooKeeperLogs, isBesideServerLogs } from '../detection/clientLogs.ts';
 import { statusText } from './incidents/labels.ts';
 import { INCIDENTS_VIEW, type IncidentsView } from './incidents/view.ts';
 
@@ -61,6 +61,13 @@ export function inventoryStatus(
   return vscode.Disposable.from(
     item,
     incidents.onDidAnswer(draw),
+    // The user may begin with a client's log, in a folder whose server logs have unusual names.
+    server.onDidSyncDocuments(async () => {
+      const hasClientLog = vscode.workspace.textDocuments.some(
+        (document) => document.languageId === 'log' && server.isEnabledIn(document),
+      );
+      if (!isActive && hasClientLog && (await isBesideServerLogs(server))) start();
+    }),
     vscode.workspace.onDidOpenTextDocument(check),
     vscode.workspace.onDidChangeWorkspaceFolders(() => isActive && void refresh()),
     // Refresh once the servers are identified. Until then, folders are counted as servers.

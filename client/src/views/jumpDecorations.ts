@@ -31,5 +31,13 @@ export function registerJumpDecorations(): vscode.Disposable {
     borderStyle: 'solid',
     borderWidth: '1px 0',
   });
-  return vscode.Disposable.from(targetStyle);
+  return vscode.Disposable.from(
+    targetStyle,
+    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      // A rotation replaces lines, which an append does not.
+      if (contentChanges.every(({ range }) => range.isSingleLine)) return;
+      for (const editor of vscode.window.visibleTextEditors)
+        if (targetStyle && editor.document === document) editor.setDecorations(targetStyle, []);
+    }),
+  );
 }

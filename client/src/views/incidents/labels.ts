@@ -14,13 +14,14 @@ import { countText, timeText } from '../labels.ts';
 import { type FindingBranch, type TimeFormat, timeFormatOf } from './branches.ts';
 
 /** Formats `2 incidents · 5 servers · 2023-10-25 14:00 to 15:00 +08:00`. Undefined if nothing was found. */
-export function headingText(answer: IncidentsAnswer): string | undefined {
+export function headingText(answer: IncidentsAnswer, readUpTo?: string): string | undefined {
   const { servers } = answer;
   if (servers + answer.incidents.length + answer.problems.length === 0) return undefined;
   return [
     findingCountText(answer, ' · '),
     serversText(answer),
-    servers + answer.incidents.length > 0 && timeRangeText(answer),
+    // A longer heading would move the rows.
+    readUpTo ?? (servers + answer.incidents.length > 0 && timeRangeText(answer)),
   ]
     .filter(Boolean)
     .join(' · ');

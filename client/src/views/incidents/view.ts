@@ -22,9 +22,8 @@ export const incidentsView = (server: ServerProcess): IncidentsView =>
     treeItem,
     errorRow: (text) => ({ kind: 'error', text }),
     summary: (answer, note) => {
-      const heading = headingText(answer);
-      if (heading === undefined) return {};
-      const message = note === undefined ? heading : `${heading} · ${note}`;
+      const message = headingText(answer, note);
+      if (message === undefined) return {};
       const count = answer.incidents.length + answer.problems.length;
       return count === 0 ? { message } : { message, badge: { value: count, tooltip: message } };
     },
