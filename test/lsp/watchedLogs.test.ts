@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { describe, it, type TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { withNewRows } from '../../client/src/views/allLogs/rows.ts';
-import { CpuBudget } from '../../server/src/lsp/watching/cpuBudget.ts';
+import { CpuBudget } from '../../server/src/workspace/watching/cpuBudget.ts';
 import type {
   Correlation,
   IncidentsAnswer,

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
-import { CpuBudget } from '../../server/src/lsp/watching/cpuBudget.ts';
+import { CpuBudget } from '../../server/src/workspace/watching/cpuBudget.ts';
 import type { LogChanges } from '../../server/src/protocol/index.ts';
 import { randomInt, seeded } from '../log/random.ts';
 import { LogFolder } from '../support/logFolder.ts';

@@ -69,7 +69,7 @@ import {
 } from './mergeRequests.ts';
 import { shareReporter } from './shareRead.ts';
 import { findDefaultZone, listDays, withNotesText } from './timeRequests.ts';
-import { paced } from './watching/paced.ts';
+import { paced } from './paced.ts';
 
 /**
  * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the

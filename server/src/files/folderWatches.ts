@@ -1,6 +1,7 @@
 import { type FSWatcher, watch } from 'node:fs';
+import { realpath } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { isRemote } from '../../reading/source/remoteMounts.ts';
+import { isRemote } from '../reading/source/remoteMounts.ts';
 
 /** Older Linux systems allow 8,192 watches for each user, and the editor needs some. */
 const MAX_FOLDERS = 2_000;
@@ -54,3 +55,7 @@ export class FolderWatches {
 
 /** Windows and macOS may report a write only when the file is closed. Writes of other hosts are never reported. */
 const hasEvents = (folder: string): boolean => process.platform === 'linux' && !isRemote(folder);
+
+/** Resolves symbolic links, as in /var/log/containers. A write is reported only in the folder of their target. */
+export const linkTargets = async (paths: readonly string[]): Promise<string[]> =>
+  (await Promise.all(paths.map((path) => realpath(path).catch(() => [])))).flat();

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { CpuBudget } from '../../server/src/lsp/watching/cpuBudget.ts';
+import { CpuBudget } from '../../server/src/workspace/watching/cpuBudget.ts';
 
 /** Lists the simulated seconds at which analyses begin, if one is wanted all the time. */
 async function startsOf(costSeconds: number, count: number, isUrgent = false): Promise<number[]> {

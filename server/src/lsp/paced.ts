@@ -1,6 +1,5 @@
-import { setTimeout } from 'node:timers/promises';
 import type { TextDocumentIdentifier } from 'vscode-languageserver/node';
-import type { Handler } from '../context.ts';
+import type { Handler } from './context.ts';
 
 /** The next request rests this many times as long as the last one took. */
 const REST_FACTOR = 50;
@@ -18,7 +17,8 @@ export function paced<Params extends { textDocument: TextDocumentIdentifier }>(
       return handler(context, params, signal);
     const last = lastRuns.get(document);
     if (last && last.version !== document.version)
-      await setTimeout(Math.max(0, last.restsUntil - performance.now()), undefined, { signal });
+      await new Promise((resolve) => setTimeout(resolve, Math.max(0, last.restsUntil - performance.now())));
+    signal.throwIfAborted();
     const [{ version }, startedAt] = [document, performance.now()];
     try {
       return await handler(context, params, signal);

@@ -1,14 +1,13 @@
-import { realpath } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { localPath } from '../../files/fileUris.ts';
+import { FolderWatches, linkTargets } from '../../files/folderWatches.ts';
 import { Growth } from '../../files/growth.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { type LogChanges, parseBundleUri } from '../../protocol/index.ts';
 import { fingerprintOf } from '../../reading/source/quickFileCalls.ts';
-import type { Snapshot } from '../../workspace/snapshot.ts';
-import { TooManyFiles, type Workspace } from '../../workspace/workspace.ts';
+import type { Snapshot } from '../snapshot.ts';
+import { TooManyFiles, type Workspace } from '../workspace.ts';
 import { CpuBudget, cpuMs } from './cpuBudget.ts';
-import { FolderWatches } from './folderWatches.ts';
 
 /** The wait after an event, because several logs are written, or rotated, together. */
 const DELAY_MS = 200;
@@ -140,11 +139,8 @@ export class LogWatcher {
     const { folders, openUris, previewUris } = this.#workspace;
     const pathsOf = (uris: readonly string[]): string[] =>
       uris.flatMap((uri) => localPath(parseBundleUri(uri)?.file ?? fileOf(uri)) ?? []);
-    // A tab may show a symbolic link, as in /var/log/containers.
-    const targets = await Promise.all(
-      pathsOf([...openUris, ...previewUris]).map((path) => realpath(path).catch(() => [])),
-    );
-    const files = [...targets.flat(), ...pathsOf([...logs, ...otherLogs].map(({ uri }) => uri))];
+    const targets = await linkTargets(pathsOf([...openUris, ...previewUris]));
+    const files = [...targets, ...pathsOf([...logs, ...otherLogs].map(({ uri }) => uri))];
     const needed = [...pathsOf(folders), ...files.map((path) => dirname(path))];
     if (this.#workspace.onScanned) this.#watches.set([...needed, ...listed]);
     this.#mayHaveChanged ||= !needed.every((folder) => this.#watches.has(folder));
