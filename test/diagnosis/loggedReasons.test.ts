@@ -108,10 +108,9 @@ describe('a client whose login failed', () => {
       refusedAfter('javax.security.auth.login.LoginException: Receive timed out'),
     );
     assert.deepEqual(problems.map(({ cause }) => cause.id).sort(), ['auth/client', 'client-request/failed']);
-    assert.ok(
-      problems.some(({ words }) =>
-        words.startsWith('The client could not log in for SASL (KDC not reached).'),
-      ),
+    assert.match(
+      problems.map(({ words }) => words).join('\n'),
+      /^app could not log in for SASL \(KDC not reached\)\./m,
     );
     for (const { words, cause } of problems) {
       assert.match(words, /Receive timed out.*KDC could not be found or reached/);

@@ -34,8 +34,8 @@ export class Renewals implements vscode.Disposable {
       this.#noteChanged,
       this.#renewed,
       this.#item,
-      // A new server watches nothing until it is asked.
-      server.onDidRestart(() => void this.#renew()),
+      // A new server does not know that a renewal was pending.
+      server.onDidRestart(() => this.#isBehind && void this.#renew()),
       server.onDidChangeLogs(({ isBehind, isDue }) => {
         if (isDue) void this.#renew();
         if (!isBehind) return;

@@ -15,6 +15,8 @@ const MIN_REST_MS = 1_000;
 /** Checks rest this many times the CPU time of the cheapest of the last few. The others ran beside other work. */
 const REST_FACTOR = 20;
 const COMPARED_CHECKS = 30;
+/** Logs that do not grow are polled this many times less often. */
+const IDLE_POLL_FACTOR = 5;
 /** Logs count as growing for this long after a write, and work counts as part of a renewal for as long. */
 const QUIET_MS = 60_000;
 
@@ -35,6 +37,7 @@ export class LogWatcher {
   #renewedAt = performance.now();
   #grewAt = -Infinity;
   #mayHaveChanged = false;
+  #isPolling = false;
   #timer: NodeJS.Timeout | undefined;
   #costs: readonly number[] = [0];
   #restsUntil = 0;
@@ -108,9 +111,10 @@ export class LogWatcher {
     }
     if (this.#pending && this.#budget.tryStart(this.#pending === 'urgent')) this.renew();
     else if (this.#pending) this.#notify({ isBehind: true });
-    this.#restsUntil = startedAt + Math.max(MIN_REST_MS, REST_FACTOR * Math.min(...this.#costs));
+    const restMs = Math.max(MIN_REST_MS, REST_FACTOR * Math.min(...this.#costs));
+    this.#restsUntil = startedAt + restMs * (this.#isPolling && !this.isGrowing ? IDLE_POLL_FACTOR : 1);
     this.#timer = undefined;
-    this.#schedule(false);
+    this.#schedule(this.#isPolling);
   }
 
   async #check(): Promise<void> {
@@ -123,10 +127,15 @@ export class LogWatcher {
     await catalogue.findAll(missing.filter((uri) => uri.startsWith('file:')));
     const changed = [...now].filter(([uri, fingerprint]) => before?.get(uri) !== fingerprint);
     if (missing.length + changed.length === 0) return;
+    // A file that was empty after a rotation becomes a log with its first line.
+    const hasNewLog = snapshot.logs.length > (this.latest?.logs.length ?? Infinity);
+    const hasOtherFiles = hasNewLog || missing.length > 0 || now.size !== before?.size;
+    const logs = new Set(
+      [...snapshot.logs, ...snapshot.otherLogs].flatMap((log) => (log.quoted ? [] : fileOf(log.uri))),
+    );
     this.latest = snapshot;
-    const hasOtherFiles = missing.length > 0 || now.size !== before?.size;
     this.#pending = hasOtherFiles ? 'urgent' : (this.#pending ?? 'growth');
-    if (changed.some(([uri]) => before?.has(uri) && !snapshot.notes.includes(uri))) {
+    if (changed.some(([uri]) => before?.has(uri) && logs.has(uri))) {
       this.#grewAt = performance.now();
       this.#notify({ hasGrown: true });
     }
@@ -143,7 +152,7 @@ export class LogWatcher {
     const files = [...targets, ...pathsOf([...logs, ...otherLogs].map(({ uri }) => uri))];
     const needed = [...pathsOf(folders), ...files.map((path) => dirname(path))];
     if (this.#workspace.onScanned) this.#watches.set([...needed, ...listed]);
-    this.#mayHaveChanged ||= !needed.every((folder) => this.#watches.has(folder));
+    this.#isPolling = !needed.every((folder) => this.#watches.has(folder));
   }
 }
 
