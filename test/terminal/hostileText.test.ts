@@ -152,6 +152,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.ask,
     ourRequests.prompt,
     ourRequests.merged,
+    ourRequests.newRows,
   ],
   /**
    * Data that the extension escapes wherever it displays it. `test/journeys/hostile.journey.mjs` checks that.
