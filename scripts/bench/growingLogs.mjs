@@ -108,7 +108,7 @@ function startWriting(folder, onWarning) {
         .toString()
         .split('\n')
         .slice(1, -1)
-        .filter((line) => /ession|command/.test(line)),
+        .filter((line) => / INFO .*(?:session|command)/.test(line)),
     };
   });
   const end = Date.parse(`${logs[0].lines.at(-1).slice(0, 19).replace(' ', 'T')}Z`) + 2_000;
