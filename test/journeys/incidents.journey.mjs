@@ -87,14 +87,14 @@ export default async (open) => {
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('zookeeper.log'), 'the server log');
 
   const secondIncidentRow = page.locator('.monaco-list-row', { hasText: loss.label });
-  // A click is lost if the list refreshes under the pointer.
+  // A click is lost if the list refreshes under the pointer. A slow answer must not be taken for that.
   await eventually(
     async () => {
       await secondIncidentRow.hover();
       await secondIncidentRow.getByRole('button', { name: 'Correlate' }).click();
       return page
         .locator('.quick-input-widget')
-        .waitFor({ timeout: 3_000 })
+        .waitFor({ timeout: 30_000 })
         .then(
           () => true,
           () => false,
