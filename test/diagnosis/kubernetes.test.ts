@@ -222,6 +222,31 @@ describe("Kubernetes' events", () => {
     await checkNoDiagnosis('ended/pod-not-started', waits('10:02:15'));
   });
 
+  it('name in the title all pods that waited for the same reason', async () => {
+    const { incidents } = await diagnose({
+      ...RESTARTED,
+      'zk-1.log': serverLog(
+        2,
+        startsInPod(2, '10:00:00'),
+        follows('10:00:02'),
+        runs('10:01:00'),
+        startsInPod(2, '10:02:20'),
+        follows('10:02:22'),
+        runs('10:05:00'),
+      ),
+      'events.json': json(
+        ...['Pod/zk-0', 'Pod/zk-1'].flatMap((pod) => [
+          event('10:01:00', pod, 'Killing', 'Stopping container zookeeper'),
+          event('10:01:05', pod, 'FailedMount', 'secret "tls" not found', 'Warning'),
+        ]),
+      ),
+    });
+    assert.deepEqual(
+      incidents.map(({ title, myids }) => [title, myids]),
+      [['Pod not started · 2 servers', [1, 2]]],
+    );
+  });
+
   it('show that a rollout is planned work, and an eviction is not', async () => {
     const kindWith = async (events: object[]): Promise<string | undefined> =>
       (await diagnose({ ...RESTARTED, 'events.json': json(...events) })).incidents[0]?.kind;

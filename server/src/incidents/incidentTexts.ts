@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { presentSentences, sentences, type Sentences } from '../advice/step.ts';
 import { lateStartText } from '../diagnosis/lateStarts.ts';
-import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
+import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
@@ -24,8 +24,8 @@ import {
   causeSentence,
   distinctServers,
   otherServerSentences,
-  pluralPhraseOf,
   stillOutText,
+  stuckForSameReason,
   verbPhraseOf,
   wasRestarted,
 } from './outageTexts.ts';
@@ -178,25 +178,6 @@ function openingSentences(
       : t('{0} {1}.', subjectText, verbPhrase),
     cause.detail,
   ];
-}
-
-/** Returns the servers that could not rejoin for the same cause, with the verb phrase for them. */
-function stuckForSameReason(
-  { outages }: DiagnosedIncident,
-  cause: Diagnosed<Finding>,
-  server: Server,
-): { readonly servers: Server[]; readonly verbPhrase: string } {
-  const others = outages.filter(
-    ({ server: other, joinFailure }) =>
-      other !== server &&
-      joinFailure?.id === cause.id &&
-      (cause.verbPhraseForAll ?? joinFailure.verbPhrase === cause.verbPhrase),
-  );
-  const findings = [cause, ...others.flatMap(({ joinFailure }) => joinFailure ?? [])];
-  return {
-    servers: [server, ...distinctServers(others)],
-    verbPhrase: others.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase,
-  };
 }
 
 /** Says why the primary outage's server could not rejoin, unless that is the main cause. */

@@ -1,7 +1,7 @@
 // What each server did in an incident.
 import { t } from '@vscode/l10n';
 import { sentences } from '../advice/step.ts';
-import type { DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
+import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isSlowFsync } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
@@ -14,10 +14,8 @@ export function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly Diagn
   return (similar.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase).replace(/\.$/, '');
 }
 
-export const pluralPhraseOf = (
-  { verbPhrase, verbPhraseForAll }: Finding,
-  findings: readonly Finding[],
-): string => verbPhraseForAll?.(findings) ?? verbPhrase.replace(/^was /, 'were ');
+const pluralPhraseOf = ({ verbPhrase, verbPhraseForAll }: Finding, findings: readonly Finding[]): string =>
+  verbPhraseForAll?.(findings) ?? verbPhrase.replace(/^was /, 'were ');
 
 /** States the cause of an outage as a sentence. */
 export const causeSentence = (subjectText: string, outage: DiagnosedOutage): string =>
@@ -104,4 +102,23 @@ export function stillOutText({ stillOut, from }: DiagnosedIncident): string | un
       ? t('{0} was already outside the quorum.', names)
       : t('{0} were already outside the quorum.', names);
   return servers.length === 1 ? t('{0} was already down.', names) : t('{0} were already down.', names);
+}
+
+/** Returns the servers that could not rejoin for the same cause, with the verb phrase for them. */
+export function stuckForSameReason(
+  { outages }: DiagnosedIncident,
+  cause: Diagnosed<Finding>,
+  server: Server,
+): { readonly servers: Server[]; readonly verbPhrase: string } {
+  const others = outages.filter(
+    ({ server: other, joinFailure }) =>
+      other !== server &&
+      joinFailure?.id === cause.id &&
+      (cause.verbPhraseForAll ?? joinFailure.verbPhrase === cause.verbPhrase),
+  );
+  const findings = [cause, ...others.flatMap(({ joinFailure }) => joinFailure ?? [])];
+  return {
+    servers: [server, ...distinctServers(others)],
+    verbPhrase: others.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase,
+  };
 }

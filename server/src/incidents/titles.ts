@@ -8,6 +8,7 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import { type Title, titleFrom } from '../protocol/title.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
+import { stuckForSameReason } from './outageTexts.ts';
 
 /**
  * Builds the title of an incident, cause first: `Full GC 15.7 s · server 4`. `similar` are the outages of
@@ -16,7 +17,8 @@ import { mainCauseOf } from './mainCause.ts';
 export function titleOf(incident: DiagnosedIncident, similar: readonly DiagnosedOutage[]): Title {
   const { primary, kind, dropoutCount = 0 } = incident;
   const { cause, outage } = mainCauseOf(incident);
-  if (cause !== primary.cause) return titleWithServers(cause.label, [outage.server]);
+  if (cause !== primary.cause)
+    return titleWithServers(cause.label, stuckForSameReason(incident, cause, outage.server).servers);
   // If learners in an excerpt dropped out together for an unknown cause, the title counts them all.
   const outages = primary.dropouts && isUnknownCause(cause) ? incident.outages : [primary, ...similar];
   const alsoFlapping = incident.outages.filter(
