@@ -97,6 +97,14 @@ describe('the story of a finding', () => {
       assert.doesNotMatch(rowsOf(incident).join('\n'), /^end: [^]*^effect: /m);
   });
 
+  it('shortens the usual folders in a link, and keeps them in a report', async () => {
+    const style = outputStyleFor('UTC', () => 'zk1.tar.gz!/var/log/zookeeper/server.log');
+    const page = findingPage(findingEntry(await sampleIncident(0), style), 'today', []);
+    const links = { toLocation: () => '#', toCopy: () => '#', toPage: () => '#' };
+    assert.match(htmlBody(page, links), /<code>zk1\.tar\.gz!\/…\/server\.log:\d/);
+    assert.doesNotMatch(htmlBody(page), /…\/server/);
+  });
+
   it('comes before the advice on a page, and below all of its draft', async () => {
     const entry = findingEntry(await sampleIncident(0), outputStyleFor('UTC', String));
     const page = htmlBody(findingPage(entry, 'today', []));

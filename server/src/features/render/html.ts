@@ -183,10 +183,13 @@ function renderStep(step: LinkedStep, links: Links | undefined): string {
   return `${sentence(stepText(step))}<pre><code>${lines.map(escapeHtml).join('\n')}</code>${copy}</pre>`;
 }
 
+/** These folders say nothing about a log, and make a path in an archive wrap. */
+const USUAL_FOLDERS = /(?<=\/)var\/log\/(?:zookeeper\/)?/;
+
 function renderLocation(quote: Quote, links: Links | undefined): string {
   const [text, link] = [escapeHtml(locationAndCount(quote)), links?.toLocation(quote.location)];
   return link
-    ? `<a class="place" href="${escapeHtml(link)}"><code>${text}</code></a>`
+    ? `<a class="place" href="${escapeHtml(link)}"><code>${text.replace(USUAL_FOLDERS, '…/')}</code></a>`
     : `<code class="place">${text}</code>`;
 }
 
