@@ -376,6 +376,19 @@ describe('a client application', () => {
     });
     await checkNoDiagnosis('jvm-pause/application', { ...serversWithSessions(), ...files });
   });
+
+  it("has no name if it is pasted together with a server's lines", async () => {
+    const input = [
+      '2026-03-02 01:00:40,000 WARN  [JvmPauseMonitor] util.JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 31000ms',
+      '2026-03-02 01:00:40,200 FATAL [regionserver16020] regionserver.HRegionServer: ABORTING region server db7,16020,1: org.apache.hadoop.hbase.YouAreDeadException',
+      '2026-03-02 08:00:00,000 [myid:2] - INFO  [main:QuorumPeer@1158] - tickTime set to 3000',
+      '2026-03-02 08:00:00,001 [myid:2] - INFO  [main:QuorumPeer@1204] - minSessionTimeout set to -1',
+      '2026-03-02 08:00:00,001 [myid:2] - INFO  [main:QuorumPeer@1215] - maxSessionTimeout set to -1',
+    ].join('\n');
+    const { out } = await runCli(['incidents', '-'], { input });
+    assert.match(out, /The JVM of the client paused for 31 s/);
+    assert.doesNotMatch(out, /#application/);
+  });
 });
 
 it('the transaction log parser ignores session 0x0, under which servers remove container znodes', () => {

@@ -15,7 +15,7 @@ export const hasServerLogs = ({ servers, coverage }: Cluster): boolean =>
 
 /** Whether neither a file nor a host gives a client's log a name. */
 export const isUnnamedClient = ({ name, log }: ClientLog): boolean =>
-  name === log.placeholderName || name === nameOfText(log.uri);
+  name === log.placeholderName || name.replace(/#application$/, '') === nameOfText(log.uri);
 
 export const clientsOf = ({ ensemble }: Cluster): readonly ClientLog[] => ensemble.clients ?? [];
 
