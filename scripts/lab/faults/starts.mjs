@@ -70,6 +70,8 @@ export const startFaults = [
     async provoke({ ensemble, workload }) {
       const leader = ensemble.servers[(await ensemble.modes()).indexOf('leader')];
       const [emptied, stale] = ensemble.servers.filter((server) => server !== leader);
+      // A peer's closed connection is no evidence within a second of a server's own start.
+      await sleep(3000);
       await stale.stop();
       await workload.createMarkers(leader, 50);
       await sleep(15_000);
