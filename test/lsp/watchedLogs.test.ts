@@ -3,6 +3,7 @@ import { appendFileSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { describe, it, type TestContext } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
 import { withNewRows } from '../../client/src/views/allLogs/rows.ts';
+import { FolderWatches } from '../../server/src/files/folderWatches.ts';
 import { CpuBudget } from '../../server/src/workspace/watching/cpuBudget.ts';
 import type {
   Correlation,
@@ -14,9 +15,10 @@ import type {
   NewRows,
   SliceAnswer,
 } from '../../server/src/protocol/index.ts';
+import { bundle } from '../support/bundles.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { type Client, connectClient, type EditorOptions } from '../support/lspClient.ts';
+import { type Client, connectClient } from '../support/lspClient.ts';
 
 const LOG = 'zk1/zookeeper.log';
 const warning = (second: number, text: string): string => zookeeperLine(`10:00:${second},000`, text, 'WARN');
@@ -33,7 +35,7 @@ interface Watched {
 }
 
 /** Starts a server that has analysed two logs, and has no CPU time left to repeat that. */
-async function watch(test: TestContext, options: EditorOptions = {}): Promise<Watched> {
+async function watch(test: TestContext, options: Parameters<typeof connectClient>[0] = {}): Promise<Watched> {
   test.mock.method(CpuBudget.prototype, 'tryStart', () => false);
   const folder = new LogFolder({
     [LOG]: warning(10, 'first'),
@@ -84,6 +86,21 @@ describe('watched logs', { timeout: 300_000 }, () => {
     const { append, readUpTo } = await watch(test, { folders: [] });
     await append(warning(20, 'new'));
     assert.deepEqual([await readUpTo(), await readUpTo(false)], [10, 20]);
+  });
+
+  it('are polled where the system reports no writes', async (test) => {
+    test.mock.method(FolderWatches.prototype, 'set', () => undefined);
+    const { append, readUpTo } = await watch(test);
+    await append(warning(20, 'new'));
+    await append(warning(21, 'newer'));
+    assert.deepEqual([await readUpTo(), await readUpTo(false)], [11, 21]);
+  });
+
+  it('are watched by the thread of a large workspace', async (test) => {
+    const { client, append, readUpTo } = await watch(test, { thread: bundle('server.js') });
+    const rows = await follow(client, { hide: [{ text: 'job' }] });
+    await append(warning(20, 'new'));
+    assert.deepEqual([await rows(), await readUpTo(false)], [['first', 'second', 'new'], 20]);
   });
 
   it('give All Logs filtered rows in time order, and complete a half-written record', async (test) => {
