@@ -144,6 +144,16 @@ describe('a server that drops out', () => {
     await checkNoDiagnosis('frozen/process', lossy);
   });
 
+  it('froze with its leader if commands had queued up, but not if a script polls it quickly', async () => {
+    const polledAgainAt = (time: string): Files =>
+      ensemble({
+        1: [losesLeader('10:01:10', TIMED_OUT), runs('10:01:10.100'), runs(time), follows('10:01:12')],
+        3: [dropsLearner('10:01:10', 1)],
+      });
+    assert.deepEqual((await frozenAt('10:01:05', polledAgainAt('10:01:10.110')))?.length, 2);
+    await checkNoDiagnosis('frozen/process', polledAgainAt('10:01:10.350'));
+  });
+
   it('did not freeze while it received a snapshot', async () => {
     const syncing = ensemble({
       1: [

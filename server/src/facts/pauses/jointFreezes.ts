@@ -120,6 +120,9 @@ async function frozenSince(
   return undefined;
 }
 
+/** Queued commands are processed closer together than this. A script that waits for a server polls more slowly. */
+const AT_ONCE_MS = 100;
+
 /**
  * Whether four-letter words from a monitoring tool had queued up. Such a tool does not send the same command
  * twice at once.
@@ -127,7 +130,7 @@ async function frozenSince(
 async function hasBacklog({ server, to }: SilentServer): Promise<boolean> {
   const polls = await messagesOf(server, ['four-letter-word'], { from: to, to: shift(to, RESUME_MS) });
   const commands = polls.filter(({ fields }) => 'command' in fields);
-  return [...listsBy(commands, ({ text }) => text.replace(/:\d{1,5}$/, '')).values()].some(
-    ({ length }) => length > 1,
+  return [...listsBy(commands, ({ text }) => text.replace(/:\d{1,5}$/, '')).values()].some((same) =>
+    same.some(({ at }, index) => at - (same[index - 1]?.at ?? -Infinity) < AT_ONCE_MS),
   );
 }
