@@ -32,7 +32,7 @@ export function inKubernetes(
 ): readonly DiagnosedOutage[] {
   if (serverPodsOf(cluster).size === 0) return outages;
   const lacksPod = outages.some(({ joinFailure }) => joinFailure?.id === podNotStarted.id);
-  return outages.map((outage) => {
+  const adjusted = outages.map((outage) => {
     const { joinFailure, ...rest } = outage;
     // A pod that does not run has no address, and its name does not resolve.
     if (lacksPod && !outage.isOwnFault && joinFailure && isNetworkFault(joinFailure)) return rest;
@@ -40,6 +40,7 @@ export function inKubernetes(
     const ends = [...new Set([outage.server, leader ?? outage.server])];
     return afterRollout(withNearReport(withCpuDoubt(outage, ends, cluster), ends, cluster), cluster);
   });
+  return adjusted.map((outage) => withSameTimeout(outage, adjusted, cluster));
 }
 
 const coresOf = (limit: string): number => parseFloat(limit) / (limit.endsWith('m') ? 1000 : 1);
@@ -87,6 +88,27 @@ function withCpuDoubt(outage: DiagnosedOutage, ends: readonly Server[], cluster:
 }
 
 const lostContact = (): string => t('lost contact with the leader');
+
+/** Names every follower that timed out on one leader. A throttled leader may itself time out on only some. */
+function withSameTimeout(
+  outage: DiagnosedOutage,
+  outages: readonly DiagnosedOutage[],
+  cluster: Cluster,
+): DiagnosedOutage {
+  const doubted = outages.find(({ cause }) => cause.verbPhraseForAll === lostContact);
+  if (!doubted || outage.isOwnFault || Math.abs(outage.from - doubted.from) > outage.server.pingMs)
+    return outage;
+  const { leader, lost } = leaderLinkOf(outage, cluster);
+  if (!leader || lost?.category !== 'leader-silence' || leader !== leaderLinkOf(doubted, cluster).leader)
+    return outage;
+  const own = {
+    servers: [outage.server],
+    verbPhrase: lostContact(),
+    text: lostContact(),
+    evidence: outage.cause.evidence,
+  };
+  return { ...outage, isOwnFault: true, cause: { ...doubted.cause, ...own } };
+}
 
 /** Quotes the nearest report about the pods of a fault whose reason is open. */
 function withNearReport(outage: DiagnosedOutage, ends: readonly Server[], cluster: Cluster): DiagnosedOutage {
