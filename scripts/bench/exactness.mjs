@@ -16,7 +16,7 @@ const MIN_BYTES = 12e6;
 export async function exactness({ size, dir, server: program }) {
   const { folder, logs, span } = disorderedFolder(Math.max(MIN_BYTES, Math.ceil(size / SIZE_DIVISOR)), dir);
   const timestampsByPath = new Map(logs.map((path) => [path, readTimestamps(path)]));
-  const server = new LanguageServer(program);
+  let server = new LanguageServer(program);
   await server.initialize(folder);
   const random = seededRandom(900);
   let answers = 0;
@@ -36,6 +36,12 @@ export async function exactness({ size, dir, server: program }) {
     }
     answers += finalLogs.length;
     if (finalLogs.length === answer.logs.length) count++;
+    // Once the incidents are known, each answer diagnoses the outages around it. All would take hours.
+    if (answer.state) {
+      await server.stop();
+      server = new LanguageServer(program);
+      await server.initialize(folder);
+    }
   }
   await server.stop();
   if (differing.length > 0) console.error(differing.slice(0, 10).join('\n'));
