@@ -15,6 +15,7 @@ export async function timeline({ server: program, rounds }) {
   const script = readFileSync(join(dirname(program), 'timeline.js'), 'utf8');
   const folder = mkdtempSync(join(tmpdir(), 'log-lens-timeline-'));
   const page = await openPage(folder);
+  page.on('pageerror', (error) => console.error(error));
   try {
     const times = [];
     let answer;
@@ -42,13 +43,17 @@ export async function timeline({ server: program, rounds }) {
   }
 }
 
-const IDS =
-  'previous next in out all as-table zoom-range correlate merge report legend ensembles ensemble-count ensemble'.split(
-    ' ',
-  );
-const BODY = `<span id="span"></span><p id="announcement"></p><div id="range" hidden></div><p id="keys" hidden></p>
-${IDS.map((id) => `<button id="${id}"></button>`).join('')}<canvas id="overview"></canvas>
+const DRAWING = `<canvas id="overview"></canvas>
 <div id="stage" tabindex="0"><canvas id="axis"></canvas><canvas id="picture"></canvas><canvas id="overlay"></canvas><div id="tip" hidden></div></div><table><tbody></tbody></table>`;
+// The real page needs VS Code, so each of its other elements gets a stand-in.
+const PAGE_SOURCE = readFileSync(
+  join(import.meta.dirname, '../../client/src/views/timeline/html.ts'),
+  'utf8',
+);
+const OTHER_IDS = PAGE_SOURCE.match(/(?<= id="|button\(')[a-z-]+/g).filter(
+  (id) => !DRAWING.includes(`id="${id}"`),
+);
+const BODY = OTHER_IDS.map((id) => `<button id="${id}"></button>`).join('') + DRAWING;
 
 /** Draws a timeline, and waits for its first frame. */
 async function show(page, script, timeline) {
@@ -82,7 +87,7 @@ async function timeFrames(page, script, timeline) {
     const stage = document.getElementById('stage');
     for (let frame = 0; frame < count; frame++) {
       const key = 'wwwwddddssssaaaa'[frame % 16];
-      stage.dispatchEvent(new globalThis.KeyboardEvent('keydown', { key }));
+      stage.dispatchEvent(new globalThis.KeyboardEvent('keydown', { key, bubbles: true }));
       await new Promise((resolve) => next(() => next(resolve)));
     }
     return times;
