@@ -1,3 +1,4 @@
+import { setTimeout } from 'node:timers/promises';
 import { SetupError } from './programs.mjs';
 
 /** The headless shell starts and draws faster than the full browser. */
@@ -52,7 +53,14 @@ async function installWithApt({ run, report }) {
   report('Chromium: installing with apt-get, once …');
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
   const aptGet = (...args) => run('apt-get', [...args, '-o', 'DPkg::Lock::Timeout=300'], { env });
-  await aptGet('update');
+  // Another test stage may be installing too, and `update` ignores that timeout.
+  const update = (retries) =>
+    aptGet('update').catch(async (error) => {
+      if (retries === 0 || !error.message.includes('lists/lock')) throw error;
+      await setTimeout(1_000);
+      return update(retries - 1);
+    });
+  await update(120);
   // A bare machine has no fonts, so every label would be drawn as empty boxes.
   await aptGet('install', '-y', '--no-install-recommends', SHELL, 'fonts-dejavu-core');
 }

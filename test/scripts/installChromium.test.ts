@@ -51,6 +51,16 @@ describe('the browser for the tests', () => {
     assert.equal(await findOrInstallChromium({ ...machineWith([], /^apt-get/), isRoot: true }), BROWSER);
   });
 
+  it('comes from apt-get while another stage updates the package lists', async () => {
+    const machine = machineWith([]);
+    const errors = [new Error('E: Could not get lock /var/lib/apt/lists/lock.')];
+    const run: Machine['run'] = (...args) => {
+      const error = errors.pop();
+      return error ? Promise.reject(error) : machine.run(...args);
+    };
+    assert.equal(await findOrInstallChromium({ ...machine, run, isRoot: true }), 'chromium-headless-shell');
+  });
+
   it('is asked for if the download fails', async () => {
     await assert.rejects(findOrInstallChromium(machineWith([], /^node/)), /install one .*\(its reason\)$/);
   });
