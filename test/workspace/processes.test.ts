@@ -175,6 +175,13 @@ describe('the name that the user reads', () => {
     assert.deepEqual(await namesIn({ ...SYSLOG, ...files }), ['master on mq1', 'region on mq1']);
   });
 
+  it("is the pod's if its file has no folder of its own, while the id stays the path", async () => {
+    const files = { 'kafka-0.log': kafkaLog(START), 'import-8mfsj.log': kafkaLog(OTHER_START) };
+    const { clients = [] } = await (await open(files)).ensemble();
+    assert.deepEqual(clients.map(({ name }) => name).sort(), ['import-8mfsj', 'kafka-0']);
+    for (const { id, name } of clients) assert.ok(id.endsWith(`/${name}.log`), id);
+  });
+
   it('is in the texts, while `node` keeps the id', async () => {
     const text = await run(BROKER, 'incidents');
     assert.match(text, /Kafka on mq1/);

@@ -4,6 +4,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { withoutDomain } from '../../grouping/hostWords.ts';
 import { isGenericProgram, type Origin, originId } from '../../grouping/origins.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import { workloadOf } from '../../zookeeper/kubernetes/podNames.ts';
 import { programAmong } from '../../zookeeper/programs/index.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
 import { stemOf } from '../origin.ts';
@@ -20,6 +21,8 @@ interface Choices {
   readonly names: readonly string[];
   /** What those of them stand for that have a program. */
   readonly origins?: readonly Origin[];
+  /** The file's name, if it can stand for the path, as a pod's does: `kafka-0`. */
+  readonly shortName?: string;
 }
 
 /** The end of a start script's name, which a syslog has in place of the program's. */
@@ -51,7 +54,11 @@ export function nameClients(
     const tag = only([...new Set(writers.map((writer) => writer.tag))]);
     if (hosts.length > 1) return { names: [nameOf(log.uri)] };
     const host = origin.isCentral ? (hosts[0] ?? '') : shortened(origin.host);
-    if (host === '') return { names: [name, nameOf(log.uri)] };
+    if (host === '') {
+      const stem = stemOf(log);
+      const isPod = name.includes('/') && workloadOf(stem) !== stem;
+      return { names: [name, nameOf(log.uri)], ...(isPod && { shortName: stem }) };
+    }
     const program = (origin.isCentral || log.isOwn ? tag : undefined) ?? origin.program ?? tag ?? '';
     const own = new Set(filesOf(process).map(({ uri }) => uri));
     const isAlone = byHost.get(origin.host)?.every(([uri]) => own.has(uri));
@@ -92,7 +99,7 @@ export function nameClients(
     (name) => name,
   );
   const byFileName = listsBy(choices, ({ names }) => names[1]);
-  const chosen = choices.map(({ process, host, names, origins: candidates }) => {
+  const chosen = choices.map(({ process, host, names, origins: candidates, shortName }) => {
     // Of `store/store.log` and `store/backup.log`, the first keeps the program's name.
     const at = names.findIndex(
       (name) => only(uses.get(name)) ?? only(byFileName.get(name))?.process === process,
@@ -100,7 +107,7 @@ export function nameClients(
     const id = names[at] ?? (process.sources[0] as ApplicationFiles).name;
     const origin = candidates?.[at];
     const known = origin?.program && knownProgramOf(process);
-    const spelled = origin ? processName(origin) : id;
+    const spelled = origin ? processName(origin) : (shortName ?? id);
     return {
       process,
       host,
