@@ -304,3 +304,31 @@ it("keeps the pod and the logger's time of a client's line in a shared file", as
     /^\[pod\/mq-1\/kafka\]\D+10:00:01,000\W+INFO Rolled a segment$/,
   );
 });
+
+describe('colour codes in the compact view', () => {
+  it('are hidden in a start script’s lines, and in a server’s', async () => {
+    const script =
+      '\u001b[38;5;6mzookeeper \u001b[38;5;5m09:20:01.52 \u001b[0m\u001b[38;5;2mINFO \u001b[0m ==> Starting';
+    const record =
+      '2026-03-02 09:20:03,120 [myid:1] - INFO  [main:QuorumPeerMain@151] - Starting \u001b[1mquorum\u001b[0m peer';
+    assert.deepEqual(await drawn([script, record, record]), [
+      'zookeeper 09:20:01.52 INFO  ==> Starting',
+      '09:20:03,120 … INFO  … Starting quorum peer',
+      '09:20:03,120 … INFO  … Starting quorum peer',
+    ]);
+  });
+
+  it('change nothing else, around a level or in the prefix of Docker Compose', async () => {
+    const line = (prefix: string, level: string): string =>
+      `${prefix}2026-03-02 09:20:03,120 [myid:1] - ${level} [main:QuorumPeerMain@151] - Starting quorum peer`;
+    const drawnTwice = (text: string): Promise<string[]> => drawn([text, text]);
+    assert.deepEqual(
+      await drawnTwice(line('', '\u001b[34mINFO \u001b[m')),
+      await drawnTwice(line('', 'INFO ')),
+    );
+    assert.deepEqual(
+      await drawnTwice(line('\u001b[36mzk-1  |\u001b[0m ', 'INFO ')),
+      await drawnTwice(line('zk-1  | ', 'INFO ')),
+    );
+  });
+});

@@ -5,6 +5,13 @@ const NO_BREAK_SPACES = /[\u00a0\u2007\u202f]/g;
 
 export const withoutTerminalCodes = (text: string): string => text.replaceAll(TERMINAL_CODES, '');
 
+/** Lists the columns of the terminal escape sequences in a line. */
+export const findTerminalCodes = (line: string): { start: number; end: number }[] =>
+  [...line.matchAll(TERMINAL_CODES)].map(({ index, 0: code }) => ({
+    start: index,
+    end: index + code.length,
+  }));
+
 export const withPlainSpaces = (text: string): string => text.replaceAll(NO_BREAK_SPACES, ' ');
 
 /**

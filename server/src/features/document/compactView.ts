@@ -1,4 +1,5 @@
-import { type CompactSpan, keepOnly } from '../../log/compact.ts';
+import { type Columns, type CompactSpan, keepOnly } from '../../log/compact.ts';
+import { findTerminalCodes, withoutTerminalCodes } from '../../log/copiedText.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { offsetMinutes as offsetOfZone } from '../../log/zone.ts';
@@ -27,7 +28,8 @@ export function compactView(
   const firstLine = Math.max(0, fromLine - CONTEXT_LINES);
   const endLine = Math.min(source.lineCount, toLine, fromLine + MAX_LINES);
   if (endLine <= firstLine) return [];
-  const lines = source.lines(firstLine, endLine);
+  const written = source.lines(firstLine, endLine);
+  const lines = written.map(withoutTerminalCodes);
   const context = {
     linesAbove: (count: number) => source.lines(Math.max(0, firstLine - count), firstLine),
     formatTime: (ms: number) => timeOfDay(ms, offsetMinutes),
@@ -62,8 +64,25 @@ export function compactView(
     }
   }
   return spans
+    .map((onLine, index) => withColourCodes(onLine, written[index] ?? ''))
     .flatMap((onLine, index) => onLine.map((span) => ({ ...span, line: firstLine + index })))
     .filter(({ line }) => line >= fromLine);
+}
+
+/** Moves spans from a line without colour codes to the line as it was written, and hides the remaining codes. */
+function withColourCodes(spans: readonly CompactSpan[], written: string): readonly CompactSpan[] {
+  const codes = findTerminalCodes(written);
+  if (codes.length === 0) return spans;
+  const writtenColumn = (column: number): number =>
+    codes.reduce((moved, { start, end }) => (start <= moved ? moved + end - start : moved), column);
+  const moved = spans.map((span) => ({
+    ...span,
+    start: writtenColumn(span.start),
+    end: writtenColumn(span.end),
+  }));
+  const isHidden = (code: Columns): boolean =>
+    moved.some(({ start, end, isDimmed }) => !isDimmed && start <= code.start && code.end <= end);
+  return [...moved, ...codes.filter((code) => !isHidden(code))].sort((a, b) => a.start - b.start);
 }
 
 function timeOfDay(ms: number, offsetMinutes: number | undefined): string {
