@@ -3,10 +3,11 @@ import { describe, it } from 'node:test';
 import { children, type IncidentBranch, timeFormatOf } from '../../client/src/views/incidents/branches.ts';
 import {
   changeLabel,
+  findingDescription,
   findingLabel,
   headingText,
   periodText,
-  statusText,
+  rowTimeText,
 } from '../../client/src/views/incidents/labels.ts';
 import { pageBar } from '../../client/src/views/page/document.ts';
 import { subjectOf } from '../../client/src/views/page/subjects.ts';
@@ -83,10 +84,9 @@ function rowsOf(incidentsAnswer: IncidentsAnswer, branch?: IncidentBranch, inden
 function labelOf(row: IncidentBranch): string {
   switch (row.kind) {
     case 'incident':
-      return `${findingLabel(row)} #${row.number}`;
     case 'problem':
     case 'recurrence':
-      return findingLabel(row);
+      return [findingLabel(row), findingDescription(row)].filter(Boolean).join(' | ');
     case 'change':
       return changeLabel(row.change);
     default:
@@ -97,7 +97,7 @@ function labelOf(row: IncidentBranch): string {
 describe('the rows of the Incidents view', () => {
   it('begin with a single incident, without its evidence, and end with the tools and the files', () => {
     assert.deepEqual(rowsOf({ ...answer, pending: ['file:///x'] }), [
-      '14:17:38 server 8 · Full GC 12.9 s #1',
+      'server 8 · Full GC 12.9 s | 14:17:38',
       'reading',
       'allLogs',
       'timeline',
@@ -146,10 +146,10 @@ describe('the rows of the Incidents view', () => {
       children(undefined, { ...answer, incidents, recurrences: [recurrence], summary: [entry] })
         .slice(1, -4)
         .map(labelOf);
-    assert.deepEqual(groupsOf(series), [`14:17:38 ${series.words}`]);
+    assert.deepEqual(groupsOf(series), [`${series.words} | 14:17:38 to 14:20:38`]);
     assert.deepEqual(groupsOf({ ...series, incidents: [0, 2, 3] }), [
-      '14:17:38 server 8 · Full GC · 3×',
-      '14:18:38 server 8 · Full GC 12.9 s #2',
+      'server 8 · Full GC · 3× | 14:17:38 to 14:20:38',
+      'server 8 · Full GC 12.9 s | 14:18:38',
     ]);
     assert.deepEqual(
       rowsOf({
@@ -162,11 +162,11 @@ describe('the rows of the Incidents view', () => {
       }),
       [
         'summary',
-        '14:17:38 server 8 · Full GC · 3×',
-        '  14:17:38 server 8 · Full GC 12.9 s #1',
-        '  14:19:38 server 8 · Full GC 12.9 s #3',
-        '  14:20:38 server 8 · Full GC 12.9 s #4',
-        '14:18:38 server 8 · Full GC 12.9 s #2',
+        'server 8 · Full GC · 3× | 14:17:38 to 14:20:38',
+        '  server 8 · Full GC 12.9 s | 14:17:38',
+        '  server 8 · Full GC 12.9 s | 14:19:38',
+        '  server 8 · Full GC 12.9 s | 14:20:38',
+        'server 8 · Full GC 12.9 s | 14:18:38',
         'Heap doubled: did not end it',
         'restart',
         'allLogs',
@@ -186,9 +186,9 @@ describe('the rows of the Incidents view', () => {
       problem('Quota exceeded', {}),
     ];
     assert.deepEqual(rowsOf({ ...answer, problems }).slice(1, 5), [
-      '14:01:00 Quota exceeded',
-      '14:17:38 server 8 · Full GC 12.9 s #1',
-      '14:30:00 Client GC',
+      'Quota exceeded | 14:01:00',
+      'server 8 · Full GC 12.9 s | 14:17:38',
+      'Client GC | 14:30:00',
       'Pasted',
     ]);
   });
@@ -199,8 +199,8 @@ describe('the rows of the Incidents view', () => {
         ...answer,
         incidents: [{ ...pause, noWritesMs: 9_000, noWrites: { atLeastMs, atMostMs: 9_000 } }],
       })[0];
-    assert.equal(labelWith(9_000), '14:17:38 server 8 · No writes · Full GC 12.9 s #1');
-    assert.equal(labelWith(300), '14:17:38 server 8 · Full GC 12.9 s #1');
+    assert.equal(labelWith(9_000), 'server 8 · Full GC 12.9 s | 14:17:38 · No writes');
+    assert.equal(labelWith(300), 'server 8 · Full GC 12.9 s | 14:17:38');
   });
 
   it('begin with who failed, and come before what is incomplete', () => {
@@ -258,16 +258,21 @@ describe('the rows of the Incidents view', () => {
 
   it('show the date if incidents span several days', () => {
     const later = { ...pause, from: pause.from + 86_400_000 };
-    const rows = rowsOf({ ...answer, incidents: [pause, later] }).filter((row) => row.includes('#'));
+    const rows = rowsOf({ ...answer, incidents: [pause, later] }).filter((row) => row.includes(' | '));
     assert.deepEqual(rows, [
-      '10-25 14:17 server 8 · Full GC 12.9 s #1',
-      '10-26 14:17 server 8 · Full GC 12.9 s #2',
+      'server 8 · Full GC 12.9 s | 10-25 14:17',
+      'server 8 · Full GC 12.9 s | 10-26 14:17',
     ]);
   });
 
   it('show the date if the logs span several days', () => {
     const span = { from: pause.from - 86_400_000, to: pause.to };
-    assert.equal(rowsOf({ ...answer, span })[0], '10-25 14:17 server 8 · Full GC 12.9 s #1');
+    assert.equal(rowsOf({ ...answer, span })[0], 'server 8 · Full GC 12.9 s | 10-25 14:17');
+  });
+
+  it('show the date of a change on another day than the logs', () => {
+    const twoDaysLater = pause.from + 2 * 86_400_000;
+    assert.equal(rowTimeText(twoDaysLater, timeFormatOf(answer)), '10-27 14:17');
   });
 
   it('give no duration if the end is unknown', () => {
@@ -276,38 +281,36 @@ describe('the rows of the Incidents view', () => {
   });
 });
 
-describe('the heading and status text', () => {
-  it('count incidents, and give the span and its time zone once', () => {
+describe('the heading', () => {
+  it('counts incidents, and gives the span and its time zone once', () => {
     assert.equal(headingText(answer), '1 incident · 5 servers · 2023-10-25 14:00 to 15:00 +08:00');
     const span = { from: Date.UTC(2023, 9, 25, 6, 0, 10), to: Date.UTC(2023, 9, 25, 6, 0, 50) };
     assert.equal(headingText({ ...answer, span }), '1 incident · 5 servers · 2023-10-25 14:00 +08:00');
-    assert.equal(statusText(answer), '5 servers, 1 incident');
   });
 
-  it('say if the time zone is only assumed', () =>
+  it('says if the time zone is only assumed', () =>
     assert.match(headingText({ ...answer, zoneAssumed: true }) ?? '', /\+08:00 \(assumed\)$/));
 
-  it('say "so far" while logs are being read, and omit the heading if no server is known', () => {
+  it('says "so far" while logs are being read, and is absent if no server is known', () => {
     const withoutIncidents = { ...answer, incidents: [] };
-    assert.equal(statusText(withoutIncidents), '5 servers, no incidents');
-    assert.equal(statusText({ ...withoutIncidents, pending: [log] }), '5 servers, no incidents so far');
+    assert.match(headingText(withoutIncidents) ?? '', /^No incidents · 5 servers/);
+    assert.match(
+      headingText({ ...withoutIncidents, pending: [log] }) ?? '',
+      /^No incidents so far · 5 servers/,
+    );
     assert.equal(headingText({ ...withoutIncidents, servers: 0 }), undefined);
   });
 
-  it('do not say "no incidents" beside a problem', () => {
+  it('does not say "no incidents" beside a problem', () => {
     const ofClient = { ...answer, incidents: [], problems: [{ from: pause.from } as Problem] };
     assert.equal(headingText({ ...ofClient, servers: 0 }), '1 problem · no server log');
     assert.match(headingText(ofClient) ?? '', /^1 problem · 5 servers/);
-    assert.equal(statusText(ofClient), '5 servers, 1 problem');
   });
 
-  it('are translated to Chinese', async () => {
-    const { answer: texts, missing } = await inChinese(() => [headingText(answer), statusText(answer)]);
+  it('is translated to Chinese', async () => {
+    const { answer: texts, missing } = await inChinese(() => [headingText(answer)]);
     assert.deepEqual(missing, []);
-    assert.deepEqual(texts, [
-      '1 个故障 · 5 台服务器 · 2023-10-25 14:00 到 15:00 +08:00',
-      '5 台服务器，1 个故障',
-    ]);
+    assert.deepEqual(texts, ['1 个故障 · 5 台服务器 · 2023-10-25 14:00 到 15:00 +08:00']);
   });
 });
 

@@ -13,7 +13,8 @@ import {
 /** How the view formats times: in one time zone, and with the date if the logs span several days. */
 export interface TimeFormat {
   readonly offsetMinutes: number;
-  readonly isOneDay: boolean;
+  /** The day of all logs, as `2023-10-25`. Absent if they span several. */
+  readonly onlyDay: string | undefined;
 }
 
 /** Incidents that share a row: an entry of the summary, or a recurrence. */
@@ -211,7 +212,7 @@ export function timeFormatOf({ incidents, problems, zoneOffsetMinutes, span }: I
     ...(span ? [span.from, span.to] : []),
   ];
   const days = new Set(instants.map((instant) => dayText(instant, offsetMinutes)));
-  return { offsetMinutes, isOneDay: days.size <= 1 };
+  return { offsetMinutes, onlyDay: days.size === 1 ? [...days][0] : undefined };
 }
 
 const foldedRow = (kind: 'omission' | 'note' | 'timeNote', texts: readonly string[]): IncidentBranch[] =>

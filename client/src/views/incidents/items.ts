@@ -7,7 +7,7 @@ import { WARNING } from '../icons.ts';
 import { SUMMARY } from '../page/subjects.ts';
 import { createRow, sentenceRow, withAssignCommand, withFilesCommand } from '../rows.ts';
 import type { IncidentBranch } from './branches.ts';
-import { changeLabel, findingLabel, occurrencesText, periodText, startText, withTime } from './labels.ts';
+import { changeLabel, findingDescription, findingLabel, periodText, rowTimeText } from './labels.ts';
 
 const { Collapsed } = vscode.TreeItemCollapsibleState;
 
@@ -25,12 +25,12 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
     case 'timeline':
       return commandRow(t('Timeline'), 'pulse', SHOW_TIMELINE);
     case 'recurrence': {
-      const { recurrence, target, first, incidents, timeFormat } = branch;
+      const { recurrence, target } = branch;
       const item = createRow(findingLabel(branch), {
         icon: colouredIcon('arrow-swap', 'list.warningForeground'),
         state: Collapsed,
       });
-      item.description = t('until {0}', startText((incidents.at(-1) ?? first).from, timeFormat));
+      item.description = visibleText(findingDescription(branch));
       item.tooltip = visibleText(recurrence.words);
       return withPageCommand(item, target);
     }
@@ -46,9 +46,8 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
     }
     case 'change': {
       const { instant, words, verdictWords } = branch.change;
-      const item = createRow(withTime(instant, changeLabel(branch.change), branch.timeFormat), {
-        icon: CHANGE_ICON,
-      });
+      const item = createRow(changeLabel(branch.change), { icon: CHANGE_ICON });
+      item.description = rowTimeText(instant, branch.timeFormat);
       item.tooltip = [words, verdictWords]
         .filter(Boolean)
         .map((text) => visibleText(text))
@@ -60,7 +59,7 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
         icon: CHANGE_ICON,
         state: Collapsed,
       });
-      const times = branch.changes.map(({ instant }) => startText(instant, branch.timeFormat));
+      const times = branch.changes.map(({ instant }) => rowTimeText(instant, branch.timeFormat));
       item.description = t('{0} to {1}', times[0] ?? '', times.at(-1) ?? '');
       return item;
     }
@@ -143,24 +142,19 @@ function incidentIcon({ kind, planned, noWritesMs, writesStopped }: Incident): v
 }
 
 function incidentItem(branch: Extract<IncidentBranch, { kind: 'incident' }>): vscode.TreeItem {
-  const { incident, number, timeFormat, showsEnsemble } = branch;
-  const { words, ensemble } = incident;
+  const { incident, number, timeFormat } = branch;
   const item = createRow(findingLabel(branch), { icon: incidentIcon(incident) });
-  item.description = joinParts(`#${number}`, showsEnsemble && ensemble);
-  item.tooltip = [visibleText(words), periodText(incident, timeFormat)].join('\n');
+  item.description = visibleText(findingDescription(branch));
+  item.tooltip = [visibleText(incident.words), `#${number} · ${periodText(incident, timeFormat)}`].join('\n');
   item.contextValue = 'incident';
   return withPageCommand(item, pageTargetOf(incident));
 }
 
-const joinParts = (...parts: readonly (string | false | undefined)[]): string =>
-  visibleText(parts.filter(Boolean).join(' · '));
-
 function problemItem(branch: Extract<IncidentBranch, { kind: 'problem' }>): vscode.TreeItem {
-  const { problem, timeFormat, harmsData, showsEnsemble } = branch;
-  const { words, count, ensemble } = problem;
+  const { problem, timeFormat, harmsData } = branch;
   const item = createRow(findingLabel(branch), { icon: harmsData ? ERROR_ICON : WARNING });
-  item.description = joinParts(count > 1 && occurrencesText(problem), showsEnsemble && ensemble);
-  item.tooltip = [visibleText(words), problem.undated ? [] : periodText(problem, timeFormat)]
+  item.description = visibleText(findingDescription(branch));
+  item.tooltip = [visibleText(problem.words), problem.undated ? [] : periodText(problem, timeFormat)]
     .flat()
     .join('\n');
   return withPageCommand(item, pageTargetOf(problem));

@@ -18,7 +18,7 @@ export function headingText(answer: IncidentsAnswer, readUpTo?: string): string 
   const { servers } = answer;
   if (servers + answer.incidents.length + answer.problems.length === 0) return undefined;
   return [
-    findingCountText(answer, ' · '),
+    findingCountText(answer),
     serversText(answer),
     // A longer heading would move the rows.
     readUpTo ?? (servers + answer.incidents.length > 0 && timeRangeText(answer)),
@@ -26,10 +26,6 @@ export function headingText(answer: IncidentsAnswer, readUpTo?: string): string 
     .filter(Boolean)
     .join(' · ');
 }
-
-/** Formats `5 servers, 14 incidents`. */
-export const statusText = (answer: IncidentsAnswer): string =>
-  t('{0}, {1}', serversText(answer), findingCountText(answer, t(', ')).toLowerCase());
 
 const serversText = (answer: IncidentsAnswer): string =>
   answer.servers + answer.incidents.length + answer.pending.length === 0
@@ -46,15 +42,12 @@ export const occurrencesText = ({
 }): string => `${atLeast ? '≥ ' : ''}${count}×`;
 
 /** Counts incidents and problems. It says "No incidents" only if there is neither. */
-function findingCountText(
-  { incidents, problems, pending, omissions }: IncidentsAnswer,
-  separator: string,
-): string {
+function findingCountText({ incidents, problems, pending, omissions }: IncidentsAnswer): string {
   const counts = [
     incidents.length > 0 && countText(incidents.length, 'incident'),
     problems.length > 0 && t(problems.length === 1 ? '{0} problem' : '{0} problems', problems.length),
   ];
-  const count = counts.filter(Boolean).join(separator) || t('No incidents');
+  const count = counts.filter(Boolean).join(' · ') || t('No incidents');
   if (pending.length > 0) return t('{0} so far', count);
   return omissions ? t('{0} (incomplete)', count) : count;
 }
@@ -78,15 +71,16 @@ function timeRangeText(answer: IncidentsAnswer): string | undefined {
 const timeWithMinutesText = (instant: number, offsetMinutes: number): string =>
   timeText(instant, offsetMinutes).slice(0, 5);
 
-/** Formats `14:17:38`, or `10-25 14:17:38` if there are incidents on several days. */
-export function startText(instant: number, { offsetMinutes, isOneDay }: TimeFormat): string {
-  const day = isOneDay ? '' : `${dayText(instant, offsetMinutes).slice(5)} `;
-  return `${day}${timeWithSecondsText(instant, offsetMinutes)}`;
+/** Formats `14:17:38`, or `10-25 14:17:38` unless the logs are all of that day. */
+export function startText(instant: number, { offsetMinutes, onlyDay }: TimeFormat): string {
+  const day = dayText(instant, offsetMinutes);
+  const time = timeWithSecondsText(instant, offsetMinutes);
+  return day === onlyDay ? time : `${day.slice('yyyy-'.length)} ${time}`;
 }
 
-/** Puts the time before a row's text, where a narrow side bar cannot cut it off. A date leaves no room for seconds. */
-export const withTime = (instant: number | undefined, text: string, timeFormat: TimeFormat): string =>
-  instant === undefined ? text : `${startText(instant, timeFormat).slice(0, 'mm-dd hh:mm'.length)} ${text}`;
+/** Formats the time of a row. A date leaves no room for seconds. */
+export const rowTimeText = (instant: number, timeFormat: TimeFormat): string =>
+  startText(instant, timeFormat).slice(0, 'mm-dd hh:mm'.length);
 
 /** Formats `14:17:38 to 14:17:51 · 13.1 s`, or `14:17:38, end unknown`. */
 export function periodText(
@@ -104,32 +98,57 @@ const MIN_NO_WRITES_MS = 1_000;
 const stoppedWrites = ({ writesStopped, noWrites, noWritesMs }: Incident): boolean =>
   writesStopped === true || (noWrites?.atLeastMs ?? noWritesMs) >= MIN_NO_WRITES_MS;
 
-/** Formats `14:17:38 server 4 · Full GC 15.7 s`, or `13:03:52 server 2 · No writes · Restart`. */
+/** Says who failed and why, which is what a narrow side bar has room for: `server 4 · Full GC 15.7 s`. */
 export function findingLabel(row: FindingBranch): string {
-  if (row.kind === 'problem')
-    return withTime(timeOfFinding(row.problem), nameFirst(row.problem), row.timeFormat);
-  if (row.kind === 'incident')
-    return withTime(row.incident.from, nameFirst(row.incident, [row.incident]), row.timeFormat);
+  if (row.kind === 'problem') return nameFirst(row.problem);
+  if (row.kind === 'incident') return nameFirst(row.incident);
   const { title } = row.recurrence;
   // The title of a group has its servers between the cause and the count.
   const [subject = ''] = title.split(' · ').slice(1, -1);
-  return withTime(row.first.from, nameFirst({ title, subject }, row.incidents), row.timeFormat);
+  return nameFirst({ title, subject });
 }
+
+/** Formats what follows the label: `13:03:52 · No writes`, or `22:41:30 to 22:49:02` for a group. */
+export function findingDescription(row: FindingBranch): string {
+  const { timeFormat } = row;
+  if (row.kind === 'problem') {
+    const { problem } = row;
+    const instant = timeOfFinding(problem);
+    return joinParts(
+      instant !== undefined && rowTimeText(instant, timeFormat),
+      problem.count > 1 && occurrencesText(problem),
+      row.showsEnsemble && problem.ensemble,
+    );
+  }
+  if (row.kind === 'incident') {
+    const { incident } = row;
+    return joinParts(
+      rowTimeText(incident.from, timeFormat),
+      stoppedWrites(incident) && t('No writes'),
+      row.showsEnsemble && incident.ensemble,
+    );
+  }
+  const last = row.incidents.at(-1) ?? row.first;
+  return joinParts(
+    t('{0} to {1}', rowTimeText(row.first.from, timeFormat), rowTimeText(last.from, timeFormat)),
+    row.incidents.some(stoppedWrites) && t('No writes'),
+  );
+}
+
+const joinParts = (...parts: readonly (string | false | undefined)[]): string =>
+  parts.filter(Boolean).join(' · ');
 
 const MAX_NAMED_SERVERS = 3;
 
 /** Begins a title with who failed, which a narrow side bar would cut off. After a name, "Client" only takes room. */
-function nameFirst(
-  { title, subject, myids }: Pick<Incident, 'title' | 'subject' | 'myids'>,
-  incidents: readonly Incident[] = [],
-): string {
+function nameFirst({ title, subject, myids }: Pick<Incident, 'title' | 'subject' | 'myids'>): string {
   const name = myids && myids.length <= MAX_NAMED_SERVERS ? t('servers {0}', myids.join(t(', '))) : subject;
   const cause = subject
     ? title
         .replace(` · ${subject}`, '')
         .replace(/^Client (?!and )(.)/, (_, first: string) => first.toUpperCase())
     : title;
-  return [name, incidents.some(stoppedWrites) && t('No writes'), cause].filter(Boolean).join(' · ');
+  return joinParts(name, cause);
 }
 
 /** Formats `Heap doubled: did not end it`. */

@@ -226,7 +226,8 @@ function roleItem(role: NodeRole, isOneDay: boolean): vscode.TreeItem {
     ROLE_ICONS[role.role] ?? 'question',
     colour === undefined ? undefined : new vscode.ThemeColor(colour),
   );
-  const start = startText(from, { offsetMinutes: zoneOffsetMinutes, isOneDay });
+  const onlyDay = isOneDay ? dayText(from, zoneOffsetMinutes) : undefined;
+  const start = startText(from, { offsetMinutes: zoneOffsetMinutes, onlyDay });
   const item = createRow(`${start} ${roleLabel(role.role)}`, { icon });
   const parts = [
     role.durationUnknown ? t('duration unknown') : formatSpan(to - from),
