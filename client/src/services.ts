@@ -1,4 +1,4 @@
-import type { Uri } from 'vscode';
+import type { ExtensionContext, Uri } from 'vscode';
 import type { BundleView } from './bundles/bundles.ts';
 import type { Correlations } from './correlation/correlations.ts';
 import type { ServerProcess } from './connection/languageClient.ts';
@@ -8,8 +8,9 @@ import type { Slices } from './documents/slices.ts';
 import type { AllLogs } from './views/allLogs/view.ts';
 import type { CompactView } from './views/compact/view.ts';
 import type { FindInLog } from './views/findInLog.ts';
-import type { Follow } from './views/follow.ts';
 import type { IncidentsView } from './views/incidents/view.ts';
+import type { Follow } from './views/lineUp/follow.ts';
+import type { LineUp } from './views/lineUp/lineUp.ts';
 import type { NodesView } from './views/nodes/view.ts';
 import type { NotedLines } from './views/notedLines.ts';
 import type { IncidentPage } from './views/page/panel.ts';
@@ -17,6 +18,7 @@ import type { Renewals } from './views/renewals.ts';
 
 /** The extension's services, which are passed to every command. */
 export interface Services {
+  readonly context: Pick<ExtensionContext, 'extensionMode' | 'globalStorageUri'>;
   readonly server: ServerProcess;
   readonly correlations: Correlations;
   readonly slices: Slices;
@@ -28,6 +30,7 @@ export interface Services {
   readonly renewals: Renewals;
   readonly compact: CompactView;
   readonly follow: Follow;
+  readonly lineUp: LineUp;
   readonly allLogs: AllLogs;
   readonly notes: NotedLines;
   readonly prompts: PromptFiles;

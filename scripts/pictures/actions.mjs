@@ -4,6 +4,7 @@ import { openWorkbench } from '../../test/journeys/workbench.mjs';
 
 const SAMPLE = 'samples/recorded/incident';
 const LEADER_LOG = 'zk-5/zookeeper.log';
+const FOLLOWER_LOG = 'zk-4/zookeeper.log';
 const SESSION = '0x400021d7c6d0000';
 /** Line numbers in the leader's log. */
 const EXPIRY_LINE = 284;
@@ -23,7 +24,7 @@ export async function captureActions(targetFolder, editor) {
   };
   try {
     await page.setViewportSize({ width: 1366, height: 768 });
-    await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+    await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents'), 'the incidents');
     await workbench.runCommand('Focus on Incidents View');
     await workbench.clickTreeRow('Incidents', 'Full GC');
     await workbench.webview().getByRole('heading', { name: 'Evidence' }).waitFor();
@@ -47,8 +48,17 @@ export async function captureActions(targetFolder, editor) {
     await page.mouse.move(24, 500);
     await eventually(() => workbench.isReadable('15747.018ms', 1), Boolean, 'the preview');
     await save('correlate');
-    await workbench.press('Enter');
-    await save('landing');
+    await workbench.press('Escape');
+    await eventually(workbench.editorGroups, (groups) => groups.length === 1, 'the preview to close');
+
+    await workbench.runCommand('View: Toggle Primary Side Bar Visibility');
+    await workbench.runCommand('View: New Editor Group to the Right');
+    await workbench.openFile(FOLLOWER_LOG);
+    await workbench.runCommand('View: Focus First Editor Group');
+    await page.mouse.move(24, 500);
+    await workbench.press('Control+Alt+k');
+    await eventually(() => workbench.isReadable('Exception when following', 1), Boolean, 'the other log');
+    await save('lined-up');
   } finally {
     await workbench.close();
   }

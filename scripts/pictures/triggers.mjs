@@ -17,7 +17,7 @@ export async function captureTriggers(targetFolder, editor) {
   try {
     await page.setViewportSize({ width: 1366, height: 440 });
     await workbench.runCommand('Show Incidents');
-    await eventually(workbench.statusBarText, (text) => text.includes('1 incident'), 'the incident');
+    await eventually(workbench.incidentCounts, (text) => text.includes('1 incident'), 'the incident');
     await workbench.runCommand('Show Unusual');
     const trigger = workbench.webview().getByRole('link', { name: TRIGGER });
     await trigger.waitFor();

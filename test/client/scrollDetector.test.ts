@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { ScrollDetector } from '../../client/src/views/scrollDetector.ts';
+import { ScrollDetector } from '../../client/src/views/lineUp/scrollDetector.ts';
 
 function openedAt(first: number): ScrollDetector {
   const detector = new ScrollDetector();

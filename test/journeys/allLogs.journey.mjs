@@ -116,7 +116,7 @@ async function investigate(workbench) {
       `${pattern} in ${file}`,
     );
   const openFilter = async () => {
-    await workbench.runCommand('Search or Filter All Logs…');
+    await workbench.openFilterOfAllLogs();
     await page.locator('.quick-input-title', { hasText: 'Filter All Logs' }).waitFor();
   };
   await openFromIncident(workbench, /Open All Logs/);

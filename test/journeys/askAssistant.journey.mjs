@@ -28,7 +28,7 @@ export default async (open) => {
       const workbench = await open({ folder, openFile: LOG, line, settings });
       await workbench.page.setViewportSize({ width: 1366, height: 768 });
       await workbench.page.evaluate(() => globalThis.navigator.clipboard.writeText('untouched'));
-      await eventually(workbench.statusBarText, (status) => status.includes('no incidents'), 'the analysis');
+      await eventually(workbench.incidentCounts, (status) => status.includes('no incidents'), 'the analysis');
       return workbench;
     };
     const workbench = await openAtError(false);

@@ -18,7 +18,7 @@ export default async (open) => {
     fs.writeFileSync(file, text);
     const lineWith = (phrase) => text.split('\n').findIndex((line) => line.includes(phrase)) + 1;
     const workbench = await open({ folder, openFile: file, line: lineWith('Exception when following') });
-    await eventually(workbench.statusBarText, (status) => status.includes('3 incidents'), 'the incidents');
+    await eventually(workbench.incidentCounts, (status) => status.includes('3 incidents'), 'the incidents');
 
     await workbench.press('Control+Alt+k');
     await workbench.waitForFinding(/Server 1 .*fsync/);

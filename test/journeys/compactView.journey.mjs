@@ -23,7 +23,7 @@ export default async (open) => {
 
   await waitForLine(line, compactLine);
   await waitUntilReadable(MESSAGE);
-  await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+  await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents'), 'the incidents');
   await eventually(() => rulerHasErrors(page), Boolean, 'errors in the overview ruler');
   await workbench.screenshot('compact-server-log');
 
@@ -80,7 +80,7 @@ export default async (open) => {
   // The choice applies to all logs, and outlasts the extension.
   await workbench.openFile(inIncident(file), line);
   await workbench.reload();
-  await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+  await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents'), 'the incidents');
   await workbench.goToLine(line);
   await waitForLine(line, wholeLine);
   await toggle();
@@ -125,7 +125,7 @@ async function checkOtherPrograms(workbench, waitForLine) {
 /** Checks that wrapped lines are shown whole. */
 async function checkWordWrap(workbench) {
   const { page } = workbench;
-  await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+  await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents'), 'the incidents');
   await page.getByRole('button', { name: 'Toggle Compact View' }).click();
   await eventually(workbench.statusBarText, (text) => text.includes('while word wrap is on'), 'the reason');
   assert.ok(await workbench.isReadable('2023-10-25T14:17:48,213 [myid:] - ERROR [LearnerHandler', 0));

@@ -143,6 +143,12 @@ export function editorArea(page, input) {
      */
     editorGroups: () => page.evaluate(describeGroups),
 
+    /**
+     * @param {number} group the editor group, counted from 0 at the top left
+     * @returns {Promise<string[]>} the texts that decorations put before its lines
+     */
+    textsBeforeLines: (group) => page.evaluate(textsBeforeLines, group),
+
     /** Opens the Correlated Logs view, which is closed by default. */
     async showCorrelatedLogs() {
       await input.runCommand('Focus on Correlated Logs View');
@@ -181,6 +187,14 @@ function describeGroups() {
     const textLeft = group.querySelector('.view-lines')?.getBoundingClientRect().left;
     return { top, left, height, firstLine: Math.min(...numbers), textLeft };
   });
+}
+
+/** Runs in the page: returns the texts that decorations draw before the lines of a group. */
+function textsBeforeLines(group) {
+  const container = document.querySelectorAll('.editor-group-container')[group];
+  return [...container.querySelectorAll('.view-line > span > span:first-child')].flatMap(
+    (span) => /^"(.+)"$/.exec(window.getComputedStyle(span, '::before').content)?.[1] ?? [],
+  );
 }
 
 /** Runs in the page: whether every character of a text is in view and not covered. */

@@ -11,7 +11,7 @@ export default async (open) => {
   const openFile = path.join(folder, 'broker-1/server.log');
   const workbench = await open({ folder, openFile, line: EXPIRED_LINE });
   await workbench.page.setViewportSize({ width: 1366, height: 768 });
-  await eventually(workbench.statusBarText, (status) => status.includes('3 servers'), 'the servers');
+  await eventually(workbench.incidentCounts, (status) => status.includes('3 servers'), 'the servers');
 
   await workbench.press('Control+Alt+k');
   await workbench.waitForFinding(/broker-1 paused 6\.4 s for GC/);

@@ -80,7 +80,7 @@ export default async (open) => {
       (tabs) => !tabs.includes('zk-logs.tar.gz'),
       'the tab of the archive to close',
     );
-    await eventually(workbench.statusBarText, (text) => /\d incidents?/.test(text), 'its incidents');
+    await eventually(workbench.incidentCounts, (text) => /\d incidents?/.test(text), 'its incidents');
     await workbench.screenshot('bundle-by-click');
 
     assert.notEqual(await ourIcon.count(), 0);

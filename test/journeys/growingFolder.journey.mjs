@@ -35,7 +35,7 @@ const waitForLine = (workbench, distance, pattern) =>
   );
 
 async function followSearch(workbench, write) {
-  await workbench.runCommand('Search or Filter All Logs…');
+  await workbench.openFilterOfAllLogs();
   await workbench.page.getByPlaceholder('Type a text or a /pattern/').waitFor();
   await workbench.fillInput('wanted');
   await workbench.page.locator('.quick-input-title', { hasText: 'Enter searches' }).waitFor();

@@ -17,7 +17,7 @@ export async function replayInAllViews(open, folder, hasWorkspace) {
   const waitForTab = (name) =>
     eventually(workbench.activeTab, (tab) => tab?.name === name, `the tab ${name}`);
   await page.setViewportSize({ width: 1366, height: 768 });
-  await eventually(workbench.statusBarText, (text) => text.includes('no incidents'), 'the first answer');
+  await eventually(workbench.incidentCounts, (text) => text.includes('no incidents'), 'the first answer');
   await workbench.runCommand('Show All Logs');
   await waitForTab('All Logs');
   await workbench.runCommand('New Editor Group Below');
@@ -91,7 +91,9 @@ export async function replayInAllViews(open, folder, hasWorkspace) {
     await page.mouse.move(24, 500);
     assert.match(await workbench.hoverText(line, '17:'), /zookeeper\.log\.1:286/);
   });
-  assert.match(await workbench.statusBarText(), /5 servers, 2 incidents/);
+  await assertEventually(async () =>
+    assert.match(await workbench.incidentCounts(), /^2 incidents · 5 servers/),
+  );
   return workbench;
 }
 

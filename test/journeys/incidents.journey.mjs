@@ -7,18 +7,15 @@ export const name = 'Shows why a server dropped out, without opening a log';
 export default async (open) => {
   const workbench = await open();
   const { page } = workbench;
-  await eventually(
-    workbench.statusBarText,
-    (text) => text.includes('5 servers, 2 incidents'),
-    'the incidents in the status bar',
-  );
+  await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents · 5 servers'), 'the badge');
   assert.deepEqual(await workbench.notifications(), []);
-  await page.locator('.statusbar-item', { hasText: '2 incidents' }).click();
+  assert.doesNotMatch(await workbench.statusBarText(), /incident/);
+  await page.locator('.activitybar .action-label[aria-label^="Log Lens"]').click();
   await page.locator('[role="tree"][aria-label="Incidents"]').waitFor();
 
   const rows = await eventually(
     () => workbench.tree('Incidents'),
-    (all) => all.filter(({ description }) => description.startsWith('#')).length === 2,
+    (all) => all.filter(({ description }) => /^\d\d:/.test(description)).length === 2,
     'both incidents',
   );
   const [summary, pause, loss, ...others] = rows.filter(({ level }) => level === 1);
@@ -27,9 +24,10 @@ export default async (open) => {
     [summary.label, allLogs.label, timeline.label, unusual.label],
     ['Summary', 'All Logs', 'Timeline', 'Unusual'],
   );
-  assert.match(pause.label, /^14:17:38 server 8 · Full GC 12\.9 s$/);
-  assert.equal(pause.description, '#1');
-  assert.match(loss.label, /^14:42:\d\d server 8 · Packet loss$/);
+  assert.match(pause.label, /^server 8 · Full GC 12\.9 s$/);
+  assert.equal(pause.description, '14:17:38');
+  assert.equal(loss.label, 'server 8 · Packet loss');
+  assert.match(loss.description, /^14:42:\d\d$/);
   const clipped = await page
     .locator('[role="tree"][aria-label="Incidents"] [aria-level="1"] .monaco-icon-label-container')
     .evaluateAll((labels) =>

@@ -90,7 +90,7 @@ async function checkSampleOpens(workbench) {
   await page.getByRole('button', { name: 'Open the Sample Incident' }).click();
   await eventually(
     () => workbench.tree('Incidents'),
-    (rows) => rows.filter(({ description }) => description.startsWith('#')).length === 2,
+    (rows) => rows.filter(({ description }) => /^\d\d:/.test(description)).length === 2,
     'both incidents',
   );
   await workbench.waitForLanguageMode('ZooKeeper Log');

@@ -31,7 +31,7 @@ async function checkJumpBelow(open, folder) {
   const { page } = workbench;
   await page.setViewportSize({ width: 1366, height: 768 });
   await workbench.waitForLanguageMode('ZooKeeper Log');
-  await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+  await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents'), 'the incidents');
   await workbench.goToLine(line);
   await workbench.waitUntilStill();
   const before = await workbench.editorGroups();
@@ -152,7 +152,7 @@ async function checkLoneLog(open, recorded, folder) {
   const line = text.split('\n').findIndex((logged) => logged.includes(message)) + 1;
   const workbench = await open({ folder, openFile: 'zookeeper.log' });
   await workbench.page.setViewportSize({ width: 1366, height: 768 });
-  await eventually(workbench.statusBarText, (status) => /\d incident/.test(status), 'the incidents');
+  await eventually(workbench.incidentCounts, (status) => /\d incident/.test(status), 'the incidents');
   await workbench.goToLine(line - 13);
   await eventually(() => workbench.isReadable(message, UPPER), Boolean, 'the compact line');
   await workbench.clickText(line, 'Exception when');

@@ -51,7 +51,7 @@ export default async (open) => {
       line: logs['zk-3/zookeeper.log'].split('\n').length - 1,
     });
     await workbench.page.setViewportSize({ width: 1366, height: 768 });
-    await eventually(workbench.statusBarText, (status) => status.includes('no incidents'), 'the analysis');
+    await eventually(workbench.incidentCounts, (status) => status.includes('no incidents'), 'the analysis');
     await workbench.press('Control+Alt+k');
     const places = new Set();
     await eventually(

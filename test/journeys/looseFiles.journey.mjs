@@ -71,12 +71,10 @@ async function checkCauses(workbench, files, incidents, prefix) {
   await page.setViewportSize({ width: 1366, height: 768 });
   for (const file of files) await workbench.openFile(file);
   await assertEventually(async () => {
-    const labels = (await workbench.tree('Incidents')).map(({ label, description }) =>
-      label.replace(/^[\d:]{8}/, description),
-    );
+    const labels = (await workbench.tree('Incidents')).map(({ label }) => label);
     assert.deepEqual(
-      labels.filter((label) => /^#|server unknown/.test(label)),
-      incidents.map(({ cause }, index) => `#${index + 1} server 8 · ${cause}`),
+      labels.filter((label) => /^server \d|server unknown/.test(label)),
+      incidents.map(({ cause }) => `server 8 · ${cause}`),
     );
   });
 
@@ -181,7 +179,7 @@ async function checkAssigning(workbench) {
   await workbench.reload();
   await waitForStatus(/server 14/);
   // The items of the status bar move until the window has loaded.
-  await eventually(workbench.statusBarText, (text) => text.includes('2 incidents'), 'the incidents');
+  await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents'), 'the incidents');
   await status.click();
   await waitForPick();
   await page.getByText('Detect automatically').click();

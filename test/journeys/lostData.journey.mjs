@@ -38,7 +38,7 @@ export default async (open) => {
       fs.writeFileSync(path.join(folder, file), lines.join(''));
     }
     const workbench = await open({ folder, openFile: 'mq-1/server.log', line: 2 });
-    await eventually(workbench.statusBarText, (status) => status.includes('problems'), 'the problems');
+    await eventually(workbench.incidentCounts, (status) => status.includes('problems'), 'the problems');
     const tabs = () => workbench.page.locator('.tab.active').allInnerTexts();
 
     // The first row's line is the starting line, so both rows lead to a page.

@@ -16,8 +16,8 @@ export default async (open) => {
       );
     const workbench = await open({ folder });
     await eventually(
-      workbench.statusBarText,
-      (text) => /3 servers, \d+ incident/.test(text),
+      workbench.incidentCounts,
+      (text) => /\d+ incident.* · 3 servers/.test(text),
       'the incidents, without an open file',
     );
   } finally {

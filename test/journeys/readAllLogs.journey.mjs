@@ -41,7 +41,7 @@ async function openFromTree(workbench) {
 /** Types into the filter pick, and presses Enter once its title says what that will do. */
 async function enter(workbench, text, title) {
   const titled = (hasText) => workbench.page.locator('.quick-input-title', { hasText }).waitFor();
-  await workbench.runCommand('Search or Filter All Logs…');
+  await workbench.openFilterOfAllLogs();
   await titled('Filter All Logs');
   await workbench.fillInput(text);
   await titled(title);

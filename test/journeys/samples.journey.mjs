@@ -1,9 +1,15 @@
 import assert from 'node:assert/strict';
+import path from 'node:path';
+import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
-import { eventually } from './eventually.mjs';
+import { editorArea } from './editorArea.mjs';
+import { assertEventually, eventually, waitLimitMs } from './eventually.mjs';
+import { event } from './incident.mjs';
 import { packagedExtension } from './packagedExtension.mjs';
+import { quickInput } from './quickInput.mjs';
+import { workbenchParts } from './workbenchParts.mjs';
 
-export const name = "Opens the samples at full width, from the extension's page and the walkthrough";
+export const name = "Opens the samples at full width, and never mixes them with the user's logs";
 
 const TRIGGER = 'iptables -P INPUT DROP';
 
@@ -14,6 +20,7 @@ export default async (open) => {
     await workbench.page.setViewportSize({ width: 1366, height: 768 });
     await openFromExtensionPage(workbench);
     await openFromWalkthrough(workbench);
+    await openBesideOwnLog(workbench);
   } finally {
     removeRunFolder(folder);
   }
@@ -27,7 +34,7 @@ async function assertFullWidth(workbench, title) {
 const waitForIncidents = (workbench, count) =>
   eventually(
     () => workbench.tree('Incidents'),
-    (rows) => rows.filter(({ description }) => description.startsWith('#')).length === count,
+    (rows) => rows.filter(({ description }) => /^\d\d:/.test(description)).length === count,
     'the incidents of this sample alone',
   );
 
@@ -71,8 +78,15 @@ async function openFromWalkthrough(workbench) {
   const step = (id) => page.locator(`.getting-started-step[data-step-id$="#${id}"]`);
   await workbench.runCommand('Welcome: Open Walkthrough...');
   await workbench.choosePickItem('Your first incident');
-  await step('unusual').click();
-  await step('unusual').getByText('Open the Sample with a Trigger').click();
+  await step('open').getByText('Collect Logs…').waitFor();
+  assert.deepEqual(
+    await page
+      .locator('.getting-started-step')
+      .evaluateAll((all) => all.map(({ dataset }) => dataset.stepId.split('#').at(-1))),
+    ['open', 'hover', 'correlate', 'incidents'],
+  );
+  await workbench.runCommand('Open a Sample…');
+  await workbench.choosePickItem('Syslog');
   await assertFullWidth(workbench, 'checkout.log');
   await waitForIncidents(workbench, 1);
   await workbench.screenshot('sample-from-walkthrough');
@@ -94,4 +108,35 @@ async function openFromWalkthrough(workbench) {
   await assertFullWidth(workbench, 'Unusual');
   await workbench.webview().getByRole('link', { name: TRIGGER }).waitFor();
   await workbench.screenshot('sample-trigger-unusual');
+}
+
+async function openBesideOwnLog(workbench) {
+  const { page } = workbench;
+  await workbench.openFile(path.join(samplesFolder, 'recorded/incident/zk-4/zookeeper.log'));
+  await page.locator('.notification-toast', { hasText: 'The sample was closed' }).waitFor();
+  await page.locator('.tab', { hasText: 'checkout.log' }).waitFor({ state: 'hidden' });
+  const isOwnAnswer = (counts) => /^\d incident.*2026-12-25/.test(counts);
+  const ownCounts = await eventually(workbench.incidentCounts, isOwnAnswer, 'the incidents of that log');
+
+  await workbench.runCommand('Open a Sample…');
+  const [second] = await Promise.all([
+    page.context().waitForEvent('page'),
+    workbench.choosePickItem('tcpmon'),
+  ]);
+  second.setDefaultTimeout(waitLimitMs);
+  const input = quickInput(second);
+  const { cursorPosition, lineText } = editorArea(second, input);
+  const { line } = event('first.readTimedOut');
+  await assertEventually(async () => {
+    assert.equal((await cursorPosition()).line, line);
+    assert.match(await lineText(line + 1), /Read timed out/);
+    assert.match(
+      await workbenchParts(second, input).incidentCounts(),
+      /^2 incidents · 5 servers · 2023-10-25/,
+    );
+  });
+  // Unlike closing the page, navigating away lets VS Code shut down its extension host.
+  await second.goto('about:blank');
+  await second.close();
+  assert.equal(await eventually(workbench.incidentCounts, Boolean, 'the badge'), ownCounts);
 }

@@ -132,7 +132,7 @@ export default async (open) => {
     await openMenu(workbench, await lineInView(workbench), 'Open Around This Time');
     await chooseFromMenu(workbench, 'Open Around This Time');
     await eventually(tabName, isSlice, 'a slice again');
-    await workbench.runCommand('Search or Filter All Logs…');
+    await workbench.openFilterOfAllLogs();
     await workbench.page.getByPlaceholder('Type a text').fill('marked');
     await workbench.page.locator('.quick-input-title', { hasText: 'Enter searches' }).waitFor();
     await workbench.press('Enter');

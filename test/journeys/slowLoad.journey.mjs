@@ -23,7 +23,7 @@ export default async (open) => {
     }
     const workbench = await open({ folder, openFile: 'zk-3/zookeeper.log' });
     const { page } = workbench;
-    await eventually(workbench.statusBarText, (status) => status.includes('incident'), 'the analysis');
+    await eventually(workbench.incidentCounts, (status) => status.includes('incident'), 'the analysis');
     await workbench.chooseFile(path.join(folder, 'zk-2/zookeeper.log'));
     await page.waitForFunction(() =>
       document.querySelector('.monaco-editor.focused[data-uri$="zk-2/zookeeper.log"]'),

@@ -26,7 +26,7 @@ export default async (open) => {
     });
     const { page } = workbench;
     await page.setViewportSize({ width: 1366, height: 768 });
-    await eventually(workbench.statusBarText, (status) => status.includes('no incidents'), 'the extension');
+    await eventually(workbench.incidentCounts, (status) => status.includes('no incidents'), 'the extension');
     await workbench.press('Control+Alt+k');
     const isRoot = ({ description, detail }) => `${description} ${detail}`.includes(COMMAND);
     const rows = await eventually(workbench.pickItems, (items) => items.some(isRoot), 'the command');
@@ -77,7 +77,7 @@ async function checkVerdict(open, folder) {
   const extension = await packagedExtension();
   const workbench = await open({ extension, folder, openFile: 'mq3/server.log', line: EXPIRED_LINE });
   await workbench.page.setViewportSize({ width: 1366, height: 768 });
-  await eventually(workbench.statusBarText, (status) => status.includes('1 problem'), 'the problem');
+  await eventually(workbench.incidentCounts, (status) => status.includes('1 problem'), 'the problem');
   await workbench.press('Control+Alt+k');
   await assertEventually(async () => {
     const [state, headline, action, ...others] = await workbench.pickItems();

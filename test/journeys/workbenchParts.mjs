@@ -1,4 +1,5 @@
 import { eventually } from './eventually.mjs';
+import { waitUntilStill } from './waitUntilStill.mjs';
 
 /** A point in the activity bar, below its icons. */
 const EMPTY_SPOT = { x: 24, y: 500 };
@@ -23,12 +24,20 @@ export function workbenchParts(page, input) {
   /** The tooltip of the row under a resting pointer covers other rows, and Playwright waits for it forever. */
   const dismissTooltip = () => page.mouse.move(EMPTY_SPOT.x, EMPTY_SPOT.y);
 
+  /** Opens a view that has no row in the command palette. */
+  const openUnlisted = async (name) => {
+    await input.runCommand('Open View...');
+    await input.fillInput(`view ${name}`);
+    await input.choosePickItem(name);
+  };
+
   const viewNamed = async (name) => {
     const header = page.locator(`.pane-header[aria-label="${name} Section"]`);
     // A view alone in its container has no header; its tree carries the name.
     const alone = page.locator('.pane', { has: page.locator(`[role="tree"][aria-label="${name}"]`) });
     const view = page.locator('.pane', { has: header }).or(alone).first();
-    if (!(await view.isVisible())) await input.runCommand(`Focus on ${name} View`);
+    if (!(await view.isVisible()))
+      await (name === 'Nodes' ? openUnlisted(name) : input.runCommand(`Focus on ${name} View`));
     await view.waitFor();
     if ((await header.count()) > 0 && (await header.getAttribute('aria-expanded')) === 'false') {
       await dismissTooltip();
@@ -114,6 +123,30 @@ export function workbenchParts(page, input) {
         .map((text) => text.replace(/\s+/g, ' ').trim())
         .filter(Boolean)
         .join(' | ');
+    },
+
+    /** Opens the filter of All Logs from the status bar, and All Logs first if it is not in view. */
+    async openFilterOfAllLogs() {
+      const item = page.locator('.statusbar-item[id$="logLens.allLogs"]');
+      if (!(await item.isVisible())) await input.runCommand('Show All Logs');
+      await item.click();
+    },
+
+    /**
+     * @returns {Promise<string>} what the badge of our icon says, such as `2 incidents · 5 servers`. Without a badge,
+     * it is `no incidents` once the logs are read, and empty before.
+     */
+    async incidentCounts() {
+      const read = () =>
+        page.evaluate(() => {
+          const icon = document.querySelector('.activitybar .action-item [aria-label^="Log Lens"]');
+          if (!icon || document.querySelector('.statusbar-item[id$="logLens.inventory"]')) return '';
+          return / - (.*)/.exec(icon.ariaLabel)?.[1] ?? 'no incidents';
+        });
+      // The icon, the progress and the badge are drawn one after another.
+      const first = await read();
+      await waitUntilStill(page);
+      return first === (await read()) ? first : '';
     },
 
     /** @returns {import('playwright-core').FrameLocator} the content of the first webview */

@@ -132,6 +132,10 @@ export class BundleView implements vscode.Disposable {
     );
   }
 
+  isOpen(file: vscode.Uri): boolean {
+    return this.#roots.some((root) => root.file === file.toString());
+  }
+
   /** Closes an archive, if it is open. */
   async close({ file }: Pick<BundleBranch, 'file'>): Promise<void> {
     if (!this.#roots.some((other) => other.file === file)) return;

@@ -7,13 +7,14 @@ import {
   isKubernetesName,
   isSshTarget,
 } from '#protocol';
+import { openFolder } from '../navigation/openFolder.ts';
 import type { Services } from '../services.ts';
 import { SHOW_INCIDENTS } from './ids.ts';
 
 const CHECKED_KEY = 'logLens.checkedForCollection';
 
 /** Runs "Collect Logs…". It takes no arguments and reads no settings, so only a person can name a target. */
-export async function collectLogs({ dist }: Services): Promise<void> {
+export async function collectLogs({ context, dist }: Services): Promise<void> {
   if (!vscode.workspace.isTrusted) return explainTrust();
   const targets = await askForTargets();
   const since = targets && (await askForRange());
@@ -22,9 +23,7 @@ export async function collectLogs({ dist }: Services): Promise<void> {
   const language = vscode.env.language === 'zh-cn' ? 'zh-cn' : 'en';
   const args = [...targets, `--since=${since}`, `--output=${folder.fsPath}`, `--language=${language}`];
   if (await runInTerminal(dist, args))
-    await vscode.commands.executeCommand('vscode.openFolder', folder, {
-      forceNewWindow: vscode.workspace.workspaceFolders !== undefined,
-    });
+    await openFolder(context, folder, vscode.workspace.workspaceFolders !== undefined);
 }
 
 /** Shows the incidents when a collected folder is opened for the first time. */

@@ -22,11 +22,11 @@ export async function stepThroughLogs(services: Services, step: 1 | -1): Promise
   }
   const { originColumn } = services.correlations;
   if (location.isPivot) await returnTo(services, location, originColumn);
-  else await openAt(services, location, { viewColumn: await otherColumn(originColumn), preview: true });
+  else await openAt(services, location, { viewColumn: await columnFor(services, location), preview: true });
   vscode.window.setStatusBarMessage(`$(target) ${location.statusText}`, 5_000);
 }
 
-/** Runs "Back to Where I Was": opens the line that the last correlation was started from. */
+/** Runs "Back to Where I Was": opens the line that the last correlation was started from, and scrolls the other logs back. */
 export async function goBack(services: Services): Promise<void> {
   const origin = services.correlations.takeOrigin();
   if (!origin) {
@@ -34,10 +34,17 @@ export async function goBack(services: Services): Promise<void> {
     return;
   }
   await returnTo(services, origin, origin.column);
+  await services.lineUp.putBack(origin.places);
 }
 
-/** Returns the column for other logs: the active one, unless the correlation was started from it. */
-async function otherColumn(originColumn: vscode.ViewColumn | undefined): Promise<vscode.ViewColumn> {
+/** Returns the column in which a log is in view. Otherwise it is the active one, unless the correlation began there. */
+async function columnFor(
+  { correlations, lineUp }: Services,
+  { uri }: EditorLocation,
+): Promise<vscode.ViewColumn> {
+  const { originColumn } = correlations;
+  const editor = lineUp.editorOf(uri, originColumn);
+  if (editor?.viewColumn !== undefined) return editor.viewColumn;
   const { viewColumn } = vscode.window.tabGroups.activeTabGroup;
   return viewColumn === originColumn ? groupForOtherLogs() : viewColumn;
 }

@@ -1,12 +1,24 @@
+// Opens a sample so that it never mixes with the user's logs: beside them, it gets a window of its own.
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { BUNDLE_SCHEME, type InventoryAnswer, requests } from '#protocol';
-import { openDocument } from '../navigation/openDocument.ts';
+import {
+  BUNDLE_SCHEME,
+  COLLECTION_MARKER,
+  type InventoryAnswer,
+  type OwnersAnswer,
+  requests,
+  sourceUriOf,
+} from '#protocol';
 import { type Sample, SAMPLES } from '../bundles/samples.ts';
+import { isHandledLog } from '../connection/languageClient.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
+import { openDocument } from '../navigation/openDocument.ts';
+import { openFolder } from '../navigation/openFolder.ts';
 import type { Services } from '../services.ts';
 import { INCIDENTS_VIEW } from '../views/incidents/view.ts';
 import { highlightJumpTarget } from '../views/jumpDecorations.ts';
-import { closeLogBundle } from './openLogBundle.ts';
+
+const ALL_SAMPLES: readonly Sample[] = Object.values(SAMPLES);
 
 /** Runs "Open a Sample…". */
 export async function chooseSample(services: Services): Promise<void> {
@@ -23,41 +35,107 @@ export async function chooseSample(services: Services): Promise<void> {
   if (picked) await openSample(services, picked.sample);
 }
 
-/** Shows a sample's incidents in place of any other sample's, and opens its log in the active editor group. */
-export async function openSample(services: Services, { archive, log, line }: Sample): Promise<void> {
-  const { bundles, incidents, server } = services;
-  const archiveUri = (name: string): vscode.Uri => vscode.Uri.joinPath(services.dist, name);
-  for (const other of Object.values(SAMPLES))
-    if (other.archive !== archive) await closeSample(services, archiveUri(other.archive));
+/** Shows a sample in place of any other sample, or in a new window if this one has logs. */
+export async function openSample(services: Services, sample: Sample): Promise<void> {
+  const ofThisWindow = sampleOfWindow(services);
+  if (ofThisWindow && ofThisWindow !== sample) return openInWindow(services, sample, false);
+  for (const other of ALL_SAMPLES) if (other !== sample) await closeSample(services, other);
+  const isOpen = services.bundles.isOpen(archiveOf(services, sample));
+  if (!isOpen && !ofThisWindow && (await hasLogs(services))) return openInWindow(services, sample, true);
+  return showSample(services, sample);
+}
+
+/** Shows the sample for which this window was opened, and closes any sample as soon as the user opens own logs. */
+export function watchSamples(services: Services): vscode.Disposable {
+  const ofThisWindow = sampleOfWindow(services);
+  // A failure to start the server is logged to the output channel.
+  if (ofThisWindow) showSample(services, ofThisWindow).catch(() => undefined);
+  const check = (listLogs: () => Promise<string[]>): void => {
+    closeIfMixed(services, listLogs).catch(() => undefined);
+  };
+  const listServerLogs = async (): Promise<string[]> => {
+    const owners = await services.server.requestIfRunning<OwnersAnswer>(requests.owners, {});
+    return owners?.map(({ uri }) => uri) ?? [];
+  };
+  return vscode.Disposable.from(
+    vscode.workspace.onDidOpenTextDocument((document) => {
+      if (isHandledLog(document)) check(() => Promise.resolve([sourceUriOf(document.uri.toString())]));
+    }),
+    services.incidents.onDidAnswer(() => check(listServerLogs)),
+  );
+}
+
+const archiveOf = ({ dist }: Services, { archive }: Sample): vscode.Uri => vscode.Uri.joinPath(dist, archive);
+
+const isInArchive = (uri: vscode.Uri, archive: vscode.Uri): boolean =>
+  uri.path.startsWith(`${archive.path}!/`);
+
+/** Returns the empty folder that a sample's own window has, because VS Code opens no window for an archive. */
+const folderOf = ({ context }: Services, { archive }: Sample): vscode.Uri =>
+  vscode.Uri.joinPath(
+    vscode.Uri.file(context.globalStorageUri.fsPath),
+    'samples',
+    archive.replace(/\..*/, ''),
+  );
+
+function sampleOfWindow(services: Services): Sample | undefined {
+  const [folder] = vscode.workspace.workspaceFolders ?? [];
+  return ALL_SAMPLES.find((sample) => folderOf(services, sample).fsPath === folder?.uri.fsPath);
+}
+
+async function hasLogs({ server }: Services): Promise<boolean> {
+  await sendOpenTabs(server);
   const client = await server.client();
-  const { formats }: InventoryAnswer = await client.sendRequest(requests.inventory, {});
-  const file = archiveUri(archive);
-  await bundles.open(file);
+  const { formats, otherLogs }: InventoryAnswer = await client.sendRequest(requests.inventory, {});
+  return formats.length + otherLogs > 0;
+}
+
+async function openInWindow(services: Services, sample: Sample, wantsNewWindow: boolean): Promise<void> {
+  const folder = folderOf(services, sample);
+  // This file activates the extension in that window.
+  await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, COLLECTION_MARKER), new Uint8Array());
+  await openFolder(services.context, folder, wantsNewWindow);
+}
+
+/** Shows a sample's incidents, and opens its log in the active editor group. */
+async function showSample(services: Services, sample: Sample): Promise<void> {
+  const archive = archiveOf(services, sample);
+  await services.bundles.open(archive);
   await vscode.commands.executeCommand(`${INCIDENTS_VIEW}.focus`);
-  const document = vscode.Uri.from({ scheme: BUNDLE_SCHEME, path: `${file.path}!/${log}` });
-  const editor = await openDocument(document, line, { preview: false });
-  if (editor) highlightJumpTarget(editor, line);
-  await incidents.refresh();
-  if (formats.length > 0) await offerToClose(services, file);
+  const document = vscode.Uri.from({ scheme: BUNDLE_SCHEME, path: `${archive.path}!/${sample.log}` });
+  const editor = await openDocument(document, sample.line, { preview: false });
+  if (editor) highlightJumpTarget(editor, sample.line);
+  await services.incidents.refresh();
 }
 
 /** Closes a sample's archive and its tabs. */
-async function closeSample({ bundles }: Services, file: vscode.Uri): Promise<void> {
+async function closeSample(services: Services, sample: Sample): Promise<void> {
+  const archive = archiveOf(services, sample);
   const { tabGroups } = vscode.window;
   const isInSample = ({ input }: vscode.Tab): boolean =>
-    input instanceof vscode.TabInputText && input.uri.path.startsWith(`${file.path}!/`);
-  await tabGroups.close(tabGroups.all.flatMap(({ tabs }) => tabs.filter(isInSample)));
-  await bundles.close({ file: file.toString() });
+    input instanceof vscode.TabInputText &&
+    isInArchive(vscode.Uri.parse(sourceUriOf(input.uri.toString())), archive);
+  await Promise.all([
+    services.bundles.close({ file: archive.toString() }),
+    tabGroups.close(tabGroups.all.flatMap(({ tabs }) => tabs.filter(isInSample))),
+  ]);
 }
 
-/** Offers to close the sample, whose logs would otherwise mix with the user's own. */
-async function offerToClose(services: Services, file: vscode.Uri): Promise<void> {
-  const close = t('Close the Sample');
-  const chosen = await vscode.window.showInformationMessage(
-    t(
-      'The sample incident is open together with your own logs. Close the sample so that it does not affect your results.',
-    ),
-    close,
+async function closeIfMixed(services: Services, listLogs: () => Promise<string[]>): Promise<void> {
+  const sample = ALL_SAMPLES.find((other) => services.bundles.isOpen(archiveOf(services, other)));
+  if (!sample) return;
+  const archive = archiveOf(services, sample);
+  const hasOwnLog = (await listLogs()).some((uri) => isOwnLog(services, vscode.Uri.parse(uri)));
+  if (!hasOwnLog || !services.bundles.isOpen(archive)) return;
+  await closeSample(services, sample);
+  void vscode.window.showInformationMessage(
+    t('The sample was closed, so that it does not mix with your logs.'),
   );
-  if (chosen === close) await closeLogBundle(services, { kind: 'root', file: file.toString() });
+}
+
+/** Notes and unsaved texts do not count, because they may quote the sample. */
+function isOwnLog(services: Services, uri: vscode.Uri): boolean {
+  const isSaved = uri.scheme === 'file' || uri.scheme === BUNDLE_SCHEME;
+  const isNotes = /\.(?:md|markdown)$/i.test(uri.path);
+  return isSaved && !isNotes && !ALL_SAMPLES.some((sample) => isInArchive(uri, archiveOf(services, sample)));
 }

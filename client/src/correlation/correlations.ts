@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type CorrelateParams, type Correlation, type Hit, type ListedLine } from '#protocol';
+import type { Places } from '../navigation/places.ts';
 import { escapeLabel, fileAndLine } from '../views/labels.ts';
 import { distanceText, logsToVisit } from '../views/pickLines.ts';
 
@@ -28,6 +29,8 @@ export interface JumpStop extends EditorLocation {
 /** A line that a correlation was started from, and the column of its editor at that time. */
 export interface Origin extends EditorLocation {
   readonly column: vscode.ViewColumn;
+  /** Where the other logs were before they were lined up. */
+  readonly places: Places;
 }
 
 /** A correlation with the parameters that were sent for it. */

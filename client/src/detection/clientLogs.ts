@@ -32,7 +32,7 @@ export async function isOtherProgramLog(
   return info?.languageId === 'log';
 }
 
-export const hasZooKeeperLogs = (inventory: InventoryAnswer | undefined): boolean =>
+const hasZooKeeperLogs = (inventory: InventoryAnswer | undefined): boolean =>
   inventory?.formats.some(({ id }) => id === 'zookeeper') ?? false;
 
 /** Whether the workspace has a server log. Never starts the server. */

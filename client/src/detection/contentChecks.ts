@@ -7,7 +7,7 @@ const LOG_LINE =
   /(?:^|\D)\d\d:\d\d:\d\d(?!\d)|^\uFEFF?(?:\d+[.,]\d{3}: |\[\d+(?:[.,]\d+)?(?:s|ms|ns)\]|\[\S{0,100}\]\[|\[(?:Full )?GC|(?:tcp|nic|net),|\{"|\p{Cc}\[)/mu;
 
 const ZOOKEEPER =
-  /\[myid|zookeeper\.server|o\.a\.z\.|QuorumPeer|QuorumCnx|ZooKeeperServer|ServerCnxn|Learner(?:Handler|@)|(?:Leader|Follower)@\d|FastLeaderElection|FileTxn|SessionTracker|AuditLogger|Server environment:|\b(?:LOOKING|FOLLOWING|LEADING)\b|when following the leader|\*{7} GOODBYE|(?:zxid|session(?:id)?):? ?0x/;
+  /\[myid|zookeeper\.server|o\.a\.z\.|QuorumPeer|QuorumCnx|ZooKeeperServer|ServerCnxn|Learner(?:Handler|@)|(?:Leader|Follower)@\d|FastLeaderElection|FileTxn|SessionTracker|AuditLogger|Server environment:|\b(?:LOOKING|FOLLOWING|LEADING)\b|when following the leader|\*{7} GOODBYE|(?:zxid|sessionid):? ?0x|(?:Expiring|Established|Invalid|renew|closeSession request for) session 0x/;
 const GC =
   /\[(?:Full )?GC[ \]]|\]\[gc[ ,\]]|GC\(\d+\) |^(?:CommandLine flags: -|Using (?:G1|Serial|Parallel)\b)|\[safepoint *\]|application threads were stopped/m;
 const TCPMON =
@@ -19,6 +19,10 @@ export const hasLogLines = (text: string): boolean => LOG_LINE.test(text);
 /** Whether a text has words that only ZooKeeper, a JVM's garbage collector or tcpmon write. */
 export const hasKnownKeywords = (text: string): boolean =>
   GC.test(text) || TCPMON.test(text) || (ZOOKEEPER.test(text) && hasLogLines(text));
+
+/** Whether a text has lines of a JVM's garbage collector, and no word of ZooKeeper, its clients or tcpmon. */
+export const hasOnlyGcLines = (text: string): boolean =>
+  GC.test(text) && ![ZOOKEEPER, CLIENT, TCPMON].some((pattern) => pattern.test(text));
 
 /** Whether JSON or a table might hold the lines of a server log. */
 export const hasExportedLines = (text: string): boolean =>
@@ -35,7 +39,9 @@ const MAX_PASTE_CHARACTERS = 64 * 1024;
 const STACK_TRACE =
   /^.{0,80}?(?:\bat |Caused by: |^)org\.apache\.(?:zookeeper|curator)\.[\w.$]{1,200}(?:Exception\b|\(\w{1,80}\.java:\d)/m;
 const MESSAGE =
-  /[Ss]ession(?: ?id)?[ :=]{1,3}0x[\da-f]|KeeperErrorCode|fsync-ing the|Cannot open channel to|Opening socket connection to server|Notification time out|, exiting abnormally|Too many connections from|election bind port|kazoo\.exceptions|Connection broken for id|Have smaller server identifier|Refusing session(?: request|\(0x)|Unable to load database|Session has expired/;
+  /[Ss]ession:? 0x[\da-f]{1,16}(?: for ser?ver| closed$| has expired$|, timeout of| with negotiated)|KeeperErrorCode|fsync-ing the|Cannot open channel to|Opening socket connection to server|Notification time out|, exiting abnormally|Too many connections from|election bind port|kazoo\.exceptions|Connection broken for id|Have smaller server identifier|Refusing session(?: request|\(0x)|Unable to load database|Session has expired/m;
+/** Other programs have sessions too, so an id counts only in what the user has pasted. */
+const SESSION_ID = /[Ss]ession(?: ?id)?[ :=]{1,3}0x[\da-f]/;
 const LINE_WITH_LEVEL = /^.{0,80}?\b(?:ERROR|WARN|INFO)\b.*/gm;
 const STARTS_WITH_MESSAGE = new RegExp(`^(?:[A-Z][a-z]{1,12} )?(?:${MESSAGE.source})`);
 
@@ -50,7 +56,7 @@ export function hasPastedLines(text: string, isSaved: boolean): boolean {
   if (STACK_TRACE.test(text)) return true;
   return isSaved
     ? STARTS_WITH_MESSAGE.test(text) || (text.match(LINE_WITH_LEVEL) ?? []).some(hasKeywords)
-    : hasKeywords(text);
+    : hasKeywords(text) || SESSION_ID.test(text);
 }
 
 /** Matches the marks of quotes, lists, tables and inline code before a quoted line. */

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { formatDelta, parseSliceUri, visibleText } from '#protocol';
+import { formatDelta, formatSpan, parseSliceUri, visibleText } from '#protocol';
 import type { Correlations } from '../correlation/correlations.ts';
 import { fileAndLine } from './labels.ts';
 import { firstLineShown } from '../documents/slices.ts';
@@ -75,10 +75,14 @@ interface MarkRanges {
   readonly others: vscode.Range[];
 }
 
+/** The line of a pause may have the timestamp of its end, so the text says that the distance is to its start. */
+const startDistanceText = (deltaMs: number): string =>
+  deltaMs <= 0 ? t('began {0} before', formatSpan(-deltaMs)) : t('began {0} after', formatSpan(deltaMs));
+
 function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlations): MarkRanges {
   const marks: MarkRanges = { records: [], labels: [], others: [] };
   if (!current || !isMarked) return marks;
-  const { pivot, logs, incident, before, keyLines = [] } = current.answer;
+  const { pivot, logs, incident, before, keyLines = [], still = [] } = current.answer;
   const isThisLog = (other: string | undefined): boolean =>
     other !== undefined && firstLineShown(document.uri, other) !== undefined;
   const firstLine = parseSliceUri(document.uri.toString())?.fromLine ?? 0;
@@ -107,7 +111,9 @@ function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlati
   for (const { uri, line, deltaMs, title, undated } of keyLines) {
     if (!isThisLog(uri)) continue;
     const nearest = logs.find((log) => log.uri === uri && log.nearest?.line === line)?.nearest;
-    add(line, nearest?.endLine ?? line, visibleText(undated ? title : `${formatDelta(deltaMs)} · ${title}`));
+    const isPause = still.some(({ at }) => at?.uri === uri && at.line === line);
+    const distance = isPause ? startDistanceText(deltaMs) : formatDelta(deltaMs);
+    add(line, nearest?.endLine ?? line, visibleText(undated ? title : `${distance} · ${title}`));
   }
   for (const {
     lines: [first],

@@ -5,12 +5,11 @@ import { ASK_ASSISTANT, OPEN_AROUND, SET_CLOCK, SHOW_ALL_LOGS, SHOW_PAGE } from 
 import type { EditorLocation } from '../correlation/correlations.ts';
 import { keepRowsBeforeUpdated } from '../correlation/correlationUpdates.ts';
 import { correlationTitle } from './labels.ts';
-import { openAt } from '../navigation/openAt.ts';
 import type { Services } from '../services.ts';
 import { keepOrder } from './keepOrder.ts';
-import { closeOpenedSince, editorIn, keepInView, rememberLayout, restoreLayout } from './layout.ts';
-import { groupForOtherLogs, holdSplit, moveActiveGroupUp } from './otherLogsGroup.ts';
+import { holdSplit } from './otherLogsGroup.ts';
 import { FOLDS, initialRow, searchRows, withoutRepeatedChanges } from './pickLines.ts';
+import { PickPreviews, type PickStart } from './pickPreviews.ts';
 import {
   CORRECT_CLOCK,
   isSelectable,
@@ -48,50 +47,30 @@ const ASK: vscode.QuickInputButton = {
 const buttonsOf = (answer: Correlation): vscode.QuickInputButton[] =>
   pageOf(answer) ? [ASK, ALL_LOGS, SHOW_INCIDENT] : [ASK, ALL_LOGS];
 
-/** The delay before a row is previewed, so that holding an arrow key does not open every log. */
-const PREVIEW_DELAY_MS = 80;
-
 /**
- * The user's choice: a log, `workspace` to search all logs, or undefined if cancelled. `originColumn` is the
- * column that the starting editor is in now.
+ * The user's choice: a log, `workspace` to search all logs, `editor` for a click that leaves the logs lined up, or
+ * undefined if cancelled. `originColumn` is the column that the starting editor is in now.
  */
 export type Choice =
   | { readonly uri: string; readonly location: EditorLocation; readonly originColumn?: vscode.ViewColumn }
   | 'workspace'
+  | 'editor'
   | undefined;
 
 /** Restoring the editors after a pick takes the focus, which would close the next pick. */
-let previousPickClosed: Promise<void> = Promise.resolve();
+let previousPickClosed: Promise<unknown> = Promise.resolve();
 
 /**
- * Lets the user pick a log of the current correlation, and previews the selected one in another editor group.
- *
- * Escape restores all editors. `originLine` is the line of the active editor that should stay in view.
+ * Lets the user pick a log of the current correlation, while the open logs are lined up and the selected row is
+ * previewed. Escape restores all editors.
  */
-export async function pickCorrelatedLog(services: Services, originLine?: number): Promise<Choice> {
+export async function pickCorrelatedLog(services: Services, start: PickStart): Promise<Choice> {
   const { correlations } = services;
   await previousPickClosed;
-  // Moving a group takes the focus, which would close the pick.
-  const moveGroupBack = await moveActiveGroupUp();
-  const layout = await rememberLayout();
-  const originColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
-  let group: Promise<vscode.ViewColumn> | undefined;
-  let scrollBack: (() => Promise<void>) | undefined;
-  const restore = async (): Promise<void> => {
-    await restoreLayout(layout, await group);
-    await scrollBack?.();
-    await moveGroupBack();
-  };
+  const previews = await PickPreviews.start(services, start);
   // Read the correlation only now, because it may have been updated while the editors were arranged.
-  if (!correlations.current) return restore().then(() => undefined);
+  if (!correlations.current) return previews.cancel(false).then(() => undefined);
   const { answer, params } = correlations.current;
-  const makeRoom = async (): Promise<vscode.ViewColumn> => {
-    const otherColumn = await groupForOtherLogs(originLine);
-    const editor = editorIn(originColumn);
-    if (editor && originLine !== undefined) scrollBack = await keepInView(editor, originLine);
-    return otherColumn;
-  };
-  const column = (): Promise<vscode.ViewColumn> => (group ??= makeRoom());
   const pick = vscode.window.createQuickPick<PickRow>();
   pick.title = titleOf(answer);
   pick.placeholder = placeholder(answer);
@@ -120,9 +99,12 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
   pick.items = rows(answer);
   const initial = initialRow(pick.items, answer);
   if (initial) pick.activeItems = [initial];
-  const preview = createPreviewer(services, column);
   let current = initial ?? pick.items.find(isSelectable);
   let initialKey = current?.key;
+  const previewCurrent = (): void => {
+    if (current?.key === initialKey && !isSearching()) previews.suggest(current?.location);
+    else previews.show(current?.location);
+  };
   // VS Code fires no event for the active row while the rows are replaced, or when one becomes active again.
   const updateRows = (key = current?.key): void => {
     const latest = correlations.current?.answer ?? answer;
@@ -134,7 +116,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     pick.items = items;
     current = items.find((row) => row.key === key) ?? items[0];
     pick.activeItems = current ? [current] : [];
-    preview.show(current?.location);
+    previewCurrent();
   };
   /** Opens a fold in place, and selects the first of its rows. */
   const unfold = ({ key }: PickRow): void => {
@@ -163,7 +145,7 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     pick.onDidChangeActive(([active]) => {
       if (!active) return;
       current = active;
-      preview.show(active.location);
+      previewCurrent();
     });
     pick.onDidAccept(() => {
       accepted = current;
@@ -199,15 +181,16 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     pick.onDidHide(() => resolve([accepted, sliceRow]));
     pick.show();
     // VS Code does not report a row that is active from the start.
-    preview.show(current?.location);
+    previewCurrent();
   });
   changeListener.dispose();
   rowsBefore.dispose();
   pick.dispose();
   const jumps = chosen?.location && !commandRow?.command && !buttonCommand && !rowToSlice?.location;
-  const closed = preview.whenIdle().then(() => (jumps ? undefined : restore()));
+  const isDismissed = !chosen && !commandRow && !buttonCommand && !rowToSlice;
+  const closed = previews.stop().then(() => !jumps && previews.cancel(isDismissed));
   previousPickClosed = closed.catch(() => undefined);
-  await closed.finally(releaseSplit);
+  if (await closed.finally(releaseSplit)) return 'editor';
   if (commandRow?.command) {
     await vscode.commands.executeCommand(
       commandRow.command,
@@ -224,9 +207,8 @@ export async function pickCorrelatedLog(services: Services, originLine?: number)
     return { uri: rowToSlice.uri, location: rowToSlice.location };
   }
   if (!chosen?.location) return chosen?.key === WORKSPACE_ROW.key ? 'workspace' : undefined;
-  const shown = await openAt(services, chosen.location, { viewColumn: await column(), preview: true });
-  await closeOpenedSince(layout, await column(), shown);
-  return { uri: chosen.uri, location: chosen.location, originColumn };
+  await previews.jumpTo(chosen.location);
+  return { uri: chosen.uri, location: chosen.location, originColumn: previews.originColumn };
 }
 
 /** A longer title would take a second line. */
@@ -247,34 +229,7 @@ function placeholder({ scope, logs }: Correlation): string {
   if (logs.length === 0) return noOtherLogText();
   const keys = t('↑↓ previews, Enter opens, Escape cancels.');
   const count = otherLogsText(logs.length);
-  return `${keys} ${t('{0}: {1}', count, scope.reason)}`;
-}
-
-/** Opens previews one after another, skipping all but the last selected row. */
-function createPreviewer(
-  services: Services,
-  column: () => Promise<vscode.ViewColumn>,
-): { show(location: EditorLocation | undefined): void; whenIdle(): Promise<void> } {
-  let timer: NodeJS.Timeout | undefined;
-  let latest = '';
-  let opening: Promise<unknown> = Promise.resolve();
-  const open = async (location: EditorLocation): Promise<unknown> =>
-    openAt(services, location, { viewColumn: await column(), preserveFocus: true, preview: true });
-  return {
-    show(location) {
-      const key = location ? `${location.uri.toString()} ${location.byte ?? location.line}` : '';
-      if (key !== '' && key === latest) return;
-      clearTimeout(timer);
-      latest = key;
-      if (!location) return;
-      timer = setTimeout(() => {
-        opening = opening.then(() => key === latest && open(location)).catch(() => undefined);
-      }, PREVIEW_DELAY_MS);
-    },
-    async whenIdle() {
-      clearTimeout(timer);
-      latest = '';
-      await opening;
-    },
-  };
+  // Only a scope that leaves logs out is worth naming.
+  const isWholeWorkspace = scope.reason === t('all logs in the workspace');
+  return `${keys} ${isWholeWorkspace ? count : t('{0}: {1}', count, scope.reason)}`;
 }

@@ -13,6 +13,7 @@ import {
 import { ASSIGN_SERVER, SET_CLOCK } from '../commands/ids.ts';
 import { escapeLabel, memberText, ownerReasonText, serverName } from './labels.ts';
 import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
+import type { Presence } from '../detection/presence.ts';
 import { timeWithSecondsText } from './incidents/labels.ts';
 import type { IncidentsView } from './incidents/view.ts';
 
@@ -26,7 +27,11 @@ const WRITTEN_IN_UTC: ReadonlySet<string> = new Set(['packet-capture', 'transact
  * Shows the log's server, its time zone and the duration of a selection in the status bar: `server 8`,
  * `+08:00 from GC log`, `Δ 10.004 s`. Sends one small request after the cursor stops.
  */
-export function cursorStatus(server: ServerProcess, incidents: IncidentsView): vscode.Disposable {
+export function cursorStatus(
+  server: ServerProcess,
+  incidents: IncidentsView,
+  presence: Presence,
+): vscode.Disposable {
   const items = new CursorStatusItems();
   let timer: NodeJS.Timeout | undefined;
   let latestRequest = 0;
@@ -35,7 +40,7 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
   const refresh = async (): Promise<void> => {
     const editor = vscode.window.activeTextEditor;
     const request = ++latestRequest;
-    if (!editor || !isLog(editor.document)) return;
+    if (!editor || !isLog(editor.document) || !presence.isShown) return;
     const { active, anchor } = editor.selection;
     const params: CursorParams = {
       uri: editor.document.uri.toString(),
@@ -71,6 +76,7 @@ export function cursorStatus(server: ServerProcess, incidents: IncidentsView): v
     server.onDidLearnMore(scheduleRefresh),
     server.onDidSyncDocuments(scheduleRefresh),
     incidents.onDidAnswer(scheduleRefresh),
+    presence.onDidAppear(scheduleRefresh),
   );
 }
 

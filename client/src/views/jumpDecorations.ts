@@ -9,7 +9,13 @@ let targetStyle: vscode.TextEditorDecorationType | undefined;
 /** Highlights the target line of a jump. */
 export function highlightJumpTarget(editor: vscode.TextEditor, line: number): void {
   jumpEditors.add(editor);
-  if (targetStyle) editor.setDecorations(targetStyle, [new vscode.Range(line, 0, line, 0)]);
+  markLine(editor, line);
+}
+
+/** Highlights one line of an editor in place of any other, or none. */
+export function markLine(editor: vscode.TextEditor, line: number | undefined): void {
+  const ranges = line === undefined ? [] : [new vscode.Range(line, 0, line, 0)];
+  if (targetStyle) editor.setDecorations(targetStyle, ranges);
 }
 
 /** Remembers the editor that a jump came from. */

@@ -9,7 +9,7 @@ export interface Grid {
   readonly groups: readonly GridCell[];
 }
 
-interface GridCell {
+export interface GridCell {
   readonly size?: number;
   readonly groups?: readonly GridCell[];
 }
@@ -143,7 +143,7 @@ export async function keepInView(editor: vscode.TextEditor, line: number): Promi
 }
 
 /** Makes a line the first one in view. */
-async function scrollTo(editor: vscode.TextEditor, topLine: number): Promise<void> {
+export async function scrollTo(editor: vscode.TextEditor, topLine: number): Promise<void> {
   const reveal = async (line: number): Promise<number | undefined> => {
     editor.revealRange(new vscode.Range(line, 0, line, 0), vscode.TextEditorRevealType.AtTop);
     // VS Code reports the new visible range before it answers a later request.

@@ -41,7 +41,7 @@ export class NotedLines implements vscode.Disposable {
       gutterIconSize: 'contain',
       overviewRulerColor: new vscode.ThemeColor('charts.yellow'),
       after: {
-        color: new vscode.ThemeColor('list.warningForeground'),
+        color: new vscode.ThemeColor('editorWarning.foreground'),
         margin: '0 0 0 2em',
         fontStyle: 'italic',
       },

@@ -31,7 +31,7 @@ export async function groupForOtherLogs(line?: number): Promise<vscode.ViewColum
   const isFullWidth = grid.orientation === ROWS && !grid.groups.at(-1)?.groups;
   if (bottom && isFullWidth && bottom.viewColumn !== activeTabGroup.viewColumn && showsText(bottom))
     return bottom.viewColumn;
-  const isOwn = vscode.window.tabGroups.all.length === 1 || ownSplit !== undefined;
+  const isOwn = vscode.window.tabGroups.all.length === 1 || isOwnSplit();
   const column = await addGroup(grid, ROWS, upperFraction(line));
   if (isOwn) watchOwnSplit();
   return column;
@@ -44,6 +44,8 @@ export const groupOutside = async ({ viewColumn }: vscode.WebviewPanel): Promise
 
 /** Set while the editor area is split only by the rows that were added for other logs. */
 let ownSplit: vscode.Disposable | undefined;
+
+export const isOwnSplit = (): boolean => ownSplit !== undefined;
 
 function watchOwnSplit(): void {
   const { tabGroups } = vscode.window;

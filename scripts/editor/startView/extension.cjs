@@ -20,6 +20,8 @@ async function arrange({ workspaceState }) {
   const [folder, ...others] = vscode.workspace.workspaceFolders ?? [];
   const currentSample = [sample, sample.tcpmon].find((candidate) => hasPath(folder?.uri, candidate.folder));
   if (currentSample && others.length === 0) return showSample(currentSample);
+  // Log Lens arranges the window that it has opened for one of its samples.
+  if (folder?.uri.path.includes('/globalStorage/')) return;
   // LOG_LENS_START identifies this run of `npm start`. If it is unchanged, the window was only reloaded, and
   // its tabs are kept.
   const thisStart = process.env.LOG_LENS_START;

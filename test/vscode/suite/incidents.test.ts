@@ -105,36 +105,4 @@ describe('Incidents', function () {
     );
     await vscode.workspace.fs.delete(page);
   });
-
-  it('of the bundled tcpmon sample open at the read timeout', async () => {
-    const running = vscode.commands.executeCommand('logLens.openTcpmonSample');
-    const sample = path.join(extension().extensionPath, 'dist/tcpmon-incident.tar.zst');
-    await until('the leader’s log', () => {
-      const { document, selection } = vscode.window.activeTextEditor ?? {};
-      return document?.uri.scheme === 'log-lens-bundle' && selection?.active.line === timeout.line - 1;
-    });
-    const document = vscode.window.activeTextEditor?.document;
-    assert.equal(document?.uri.path, `${sample}!/${timeout.file}`);
-    assert.match(document.lineAt(timeout.line).text, /Read timed out/);
-    await vscode.commands.executeCommand('logLens.closeLogBundle', {
-      kind: 'root',
-      file: vscode.Uri.file(sample).toString(),
-    });
-    // The command still waits for the user to answer whether to close the sample.
-    void running;
-  });
-
-  it('of the bundled recorded sample open at the read timeout', async () => {
-    const running = vscode.commands.executeCommand('logLens.openSampleIncident');
-    const sample = path.join(extension().extensionPath, 'dist/sample-incident.tar.zst');
-    await until('the log of the leader that was recorded', () => {
-      const { document, selection } = vscode.window.activeTextEditor ?? {};
-      return document?.uri.path === `${sample}!/zk-5/zookeeper.log` && (selection?.active.line ?? 0) > 0;
-    });
-    const { document, selection } = vscode.window.activeTextEditor ?? assert.fail('no editor');
-    assert.match(document.lineAt(selection.active.line + 1).text, /Read timed out/);
-    const file = vscode.Uri.file(sample).toString();
-    await vscode.commands.executeCommand('logLens.closeLogBundle', { kind: 'root', file });
-    void running;
-  });
 });

@@ -26,8 +26,8 @@ export function markAllLogs(allLogs: AllLogs): vscode.Disposable {
   const servers = SERVER_COLOURS.map((colour) => style(colour, { fontWeight: 'bold' }));
   const [quiet, warning, error] = [
     style('descriptionForeground'),
-    style('list.warningForeground'),
-    style('list.errorForeground'),
+    style('editorWarning.foreground'),
+    style('editorError.foreground'),
   ];
   const incident = style('editor.foreground', {
     fontWeight: 'bold',
@@ -37,6 +37,9 @@ export function markAllLogs(allLogs: AllLogs): vscode.Disposable {
   });
   const match = vscode.window.createTextEditorDecorationType({
     backgroundColor: new vscode.ThemeColor('editor.findMatchHighlightBackground'),
+    // High-contrast themes have an outline instead of a background.
+    outline: '1px dotted',
+    outlineColor: new vscode.ThemeColor('editor.findMatchHighlightBorder'),
   });
   const status = vscode.window.createStatusBarItem('logLens.allLogs', vscode.StatusBarAlignment.Left);
   status.name = t('All Logs');

@@ -166,6 +166,13 @@ export class AllLogs implements vscode.Disposable {
     await this.#open({ state: { filter, anchor }, previous }, hasMoved);
   }
 
+  /** Loads the rows around an anchor if the document lacks that time. It neither scrolls nor takes the focus. */
+  async loadAround(anchor: Anchor): Promise<void> {
+    const { from = -Infinity, to = Infinity } = this.merged;
+    if (anchor.at === undefined || (from <= anchor.at && anchor.at < to)) return;
+    await this.#load({ ...this.#history, state: { filter: this.filter, anchor } });
+  }
+
   async undo(): Promise<void> {
     if (this.#history.previous) await this.#open(this.#history.previous, watchUser());
   }

@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { isHandledLog, type ServerProcess } from '../../connection/languageClient.ts';
+import type { Presence } from '../../detection/presence.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { type Blocks, CompactEditor } from './compactEditor.ts';
 import { blocksInView, CompactRanges } from './ranges.ts';
@@ -17,6 +18,7 @@ const MESSAGE_MS = 5_000;
 export class CompactView implements vscode.Disposable {
   readonly #server: ServerProcess;
   readonly #incidents: IncidentsView;
+  readonly #presence: Presence;
   readonly #state: vscode.Memento;
   readonly #ranges: CompactRanges;
   readonly #styles = new CompactStyles();
@@ -26,7 +28,8 @@ export class CompactView implements vscode.Disposable {
   readonly #wordWrap: WordWrap;
   readonly #subscriptions: vscode.Disposable;
 
-  constructor(server: ServerProcess, incidents: IncidentsView, state: vscode.Memento) {
+  constructor(server: ServerProcess, incidents: IncidentsView, presence: Presence, state: vscode.Memento) {
+    this.#presence = presence;
     this.#server = server;
     this.#incidents = incidents;
     this.#state = state;
@@ -49,6 +52,7 @@ export class CompactView implements vscode.Disposable {
       }),
       server.onDidSyncDocuments(updateAll),
       incidents.onDidAnswer(updateAll),
+      presence.onDidAppear(updateAll),
     );
   }
 
@@ -90,6 +94,7 @@ export class CompactView implements vscode.Disposable {
   }
 
   #supports(document: vscode.TextDocument): boolean {
+    if (document.languageId === 'gc-log' && !this.#presence.isShown) return false;
     return LANGUAGES.has(document.languageId) ? isHandledLog(document) : this.#isClientLog(document);
   }
 

@@ -1,14 +1,11 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
 import { type CorrelateParams, type Correlation } from '#protocol';
-import { TOGGLE_FOLLOW } from '../commands/ids.ts';
-import { fileOf } from '../correlation/correlations.ts';
-import type { ServerProcess } from '../connection/languageClient.ts';
-import { editorLineOf } from '../navigation/openAt.ts';
-import { requestCorrelationSilently } from '../connection/serverRequests.ts';
-import { lineOf } from './allLogs/layout.ts';
-import { type AllLogs, isAllLogs } from './allLogs/view.ts';
-import { ScrollDetector } from './scrollDetector.ts';
+import { TOGGLE_FOLLOW } from '../../commands/ids.ts';
+import type { ServerProcess } from '../../connection/languageClient.ts';
+import { requestCorrelationSilently } from '../../connection/serverRequests.ts';
+import { type AllLogs, isAllLogs } from '../allLogs/view.ts';
+import { detectorOf, lineAtMoment, mayBeLog, scrollToLine } from './editorLines.ts';
 
 /** The delay after a cursor move. A held arrow key moves the cursor thirty times a second. */
 const DELAY_MS = 80;
@@ -20,11 +17,10 @@ const DELAY_MS = 80;
 export class Follow implements vscode.Disposable {
   readonly #server: ServerProcess;
   readonly #allLogs: AllLogs;
-  readonly #detectors = new WeakMap<vscode.TextEditor, ScrollDetector>();
   readonly #item = vscode.window.createStatusBarItem('logLens.follow', vscode.StatusBarAlignment.Right, 103);
   readonly #mark = vscode.window.createTextEditorDecorationType({
     isWholeLine: true,
-    backgroundColor: new vscode.ThemeColor('editor.rangeHighlightBackground'),
+    backgroundColor: new vscode.ThemeColor('logLens.landingBackground'),
   });
   readonly #listeners: vscode.Disposable;
   #isOn = false;
@@ -40,7 +36,7 @@ export class Follow implements vscode.Disposable {
     this.#item.tooltip = t('The other visible logs scroll to the time at the cursor. Click to stop.');
     this.#listeners = vscode.Disposable.from(
       vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => {
-        this.#detectorOf(textEditor).cursorMoved(performance.now());
+        detectorOf(textEditor).cursorMoved(performance.now());
         if (this.#isOn && textEditor === vscode.window.activeTextEditor) this.#followSoon(textEditor);
       }),
       vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#viewChanged(textEditor)),
@@ -73,18 +69,12 @@ export class Follow implements vscode.Disposable {
     for (const editor of vscode.window.visibleTextEditors) editor.setDecorations(this.#mark, []);
   }
 
-  #detectorOf(editor: vscode.TextEditor): ScrollDetector {
-    const detector = this.#detectors.get(editor) ?? new ScrollDetector();
-    this.#detectors.set(editor, detector);
-    return detector;
-  }
-
   #viewChanged(editor: vscode.TextEditor): void {
     // Folded stack traces split the view into several ranges.
     const first = editor.visibleRanges[0]?.start.line;
     const last = editor.visibleRanges.at(-1)?.end.line;
     if (first === undefined || last === undefined) return;
-    const isScrolling = this.#detectorOf(editor).viewChanged({ first, last }, performance.now());
+    const isScrolling = detectorOf(editor).viewChanged({ first, last }, performance.now());
     if (isScrolling && this.#isOn) this.#followSoon(editor, (first + last) >> 1);
   }
 
@@ -110,23 +100,11 @@ export class Follow implements vscode.Disposable {
     for (const other of others) if (other.document !== document) this.#reveal(other, answer);
   }
 
-  #reveal(editor: vscode.TextEditor, { logs, pivot }: Correlation): void {
-    const { layout, merged } = this.#allLogs;
-    const [line] = isAllLogs(editor.document)
-      ? [lineOf(layout, merged.sources, { ...pivot, at: pivot.instant })]
-      : [pivot, ...logs.map(({ uri, nearest }) => ({ uri, line: nearest?.line }))].flatMap((place) =>
-          place.uri === undefined || place.line === undefined
-            ? []
-            : (editorLineOf(editor, { uri: fileOf(place.uri), line: place.line }) ?? []),
-        );
+  #reveal(editor: vscode.TextEditor, answer: Correlation): void {
+    // A key line would hold the view still while the user scrolls on.
+    const line = lineAtMoment(editor, { ...answer, keyLines: [] }, this.#allLogs);
     if (line === undefined) return;
-    const range = new vscode.Range(line, 0, line, 0);
-    this.#detectorOf(editor).revealed(line, performance.now());
-    editor.setDecorations(this.#mark, [range]);
-    editor.revealRange(range, vscode.TextEditorRevealType.InCenter);
+    editor.setDecorations(this.#mark, [new vscode.Range(line, 0, line, 0)]);
+    scrollToLine(editor, line);
   }
 }
-
-/** Any file may be a dated log, whatever its language. Output channels and notes scroll for other reasons. */
-const mayBeLog = ({ viewColumn, document }: vscode.TextEditor): boolean =>
-  viewColumn !== undefined && document.languageId !== 'markdown';

@@ -1,0 +1,28 @@
+// Estimates how much of an editor the quick pick covers. VS Code tells extensions only the sizes of the groups.
+import type { Grid, GridCell } from '../layout.ts';
+
+/** From the top of the editor area to the lower edge of a quick pick with thirteen rows. */
+const PICK_HEIGHT_PX = 345;
+/** The tabs and breadcrumbs above the text of a group. */
+const HEADER_PX = 57;
+/** VS Code's default line height, as a multiple of the font size. */
+const LINE_HEIGHT = 1.35;
+
+/** Counts the lines at the top of a group that the pick may cover. The first group has the `column` 1. */
+export function countCoveredLines(grid: Grid | undefined, column: number, fontSize: number): number {
+  const tops = grid ? topsOf(grid, grid.orientation === 1, 0) : [];
+  const coveredPx = PICK_HEIGHT_PX - HEADER_PX - (tops[column - 1] ?? 0);
+  return Math.max(0, Math.ceil(coveredPx / (fontSize * LINE_HEIGHT)));
+}
+
+/** Lists the upper edge of each group in a cell, in the order of their columns. */
+function topsOf({ groups }: GridCell, isStacked: boolean, top: number): number[] {
+  if (!groups) return [top];
+  const tops: number[] = [];
+  let nextTop = top;
+  for (const cell of groups) {
+    tops.push(...topsOf(cell, !isStacked, nextTop));
+    if (isStacked) nextTop += cell.size ?? 0;
+  }
+  return tops;
+}
