@@ -180,6 +180,7 @@ async function checkTabs(workbench, leaderLine) {
   await waitUntilReadable(workbench, '12.8713889 secs', 1);
   await showTab(1, FOLLOWER);
   await waitUntilReadable(workbench, FOLLOWER_LINE, 0);
+  await workbench.waitUntilStill();
   await workbench.screenshot('line-up-tab');
   assert.equal((await workbench.cursorPosition()).line, 1);
 

@@ -62,9 +62,13 @@ export class PromptFiles implements vscode.Disposable {
     for (let number = 2; taken.has(path); number++) path = `/${t('Prompt')} ${number}`;
     this.#files.set(path, { bytes: Buffer.from(text), mtime: Date.now() });
     const uri = vscode.Uri.from({ scheme: PROMPT_SCHEME, path });
-    const { document } = await vscode.window.showTextDocument(uri, { preview: false });
-    // The language only has the settings that wrap its lines.
-    await vscode.languages.setTextDocumentLanguage(document, PROMPT_SCHEME);
+    // The language only has settings: for word wrap, and against boxes around Unicode characters. Boxes that VS Code
+    // has begun to draw would stay, so it is set first.
+    await vscode.languages.setTextDocumentLanguage(
+      await vscode.workspace.openTextDocument(uri),
+      PROMPT_SCHEME,
+    );
+    await vscode.window.showTextDocument(uri, { preview: false });
   }
 
   dispose(): void {

@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
 import * as vscode from 'vscode';
-import { formatDelta, formatSpan, parseSliceUri, visibleText } from '#protocol';
+import { formatDelta, parseSliceUri, visibleText } from '#protocol';
 import type { Correlations } from '../correlation/correlations.ts';
 import { fileAndLine } from './labels.ts';
+import { distanceText } from './pickLines.ts';
 import { firstLineShown } from '../documents/slices.ts';
 import { registerJumpDecorations } from './jumpDecorations.ts';
 
@@ -76,8 +77,10 @@ interface MarkRanges {
 }
 
 /** The line of a pause may have the timestamp of its end, so the text says that the distance is to its start. */
-const startDistanceText = (deltaMs: number): string =>
-  deltaMs <= 0 ? t('began {0} before', formatSpan(-deltaMs)) : t('began {0} after', formatSpan(deltaMs));
+function startDistanceText(deltaMs: number): string {
+  const distance = distanceText(Math.abs(deltaMs)).replace('+', '');
+  return deltaMs <= 0 ? t('began {0} before', distance) : t('began {0} after', distance);
+}
 
 function marksIn(document: vscode.TextDocument, { current, isMarked }: Correlations): MarkRanges {
   const marks: MarkRanges = { records: [], labels: [], others: [] };

@@ -188,7 +188,12 @@ export async function pickCorrelatedLog(services: Services, start: PickStart): P
   pick.dispose();
   const jumps = chosen?.location && !commandRow?.command && !buttonCommand && !rowToSlice?.location;
   const isDismissed = !chosen && !commandRow && !buttonCommand && !rowToSlice;
-  const closed = previews.stop().then(() => !jumps && previews.cancel(isDismissed));
+  const close = async (): Promise<boolean> => {
+    const [hasClicked] = await Promise.all([isDismissed && previews.isClosedByClick(), previews.stop()]);
+    if (!jumps) await previews.cancel(hasClicked);
+    return hasClicked;
+  };
+  const closed = close();
   previousPickClosed = closed.catch(() => undefined);
   if (await closed.finally(releaseSplit)) return 'editor';
   if (commandRow?.command) {

@@ -9,6 +9,7 @@ import {
   editorIn,
   type EditorLayout,
   keepInView,
+  readGrid,
   rememberLayout,
   restoreLayout,
 } from './layout.ts';
@@ -114,17 +115,24 @@ export class PickPreviews {
   }
 
   /**
-   * Closes the previews, and puts every editor where it was. If the user closed the pick by clicking into an editor or
-   * on a tab, the logs stay lined up. Returns whether they do.
+   * Whether the user has just closed the pick by clicking into an editor or on a tab. VS Code does not say what closed
+   * it, but such a click changes the active group, its tab or its cursor.
    */
-  async cancel(mayHaveClicked: boolean): Promise<boolean> {
+  async isClosedByClick(): Promise<boolean> {
+    // VS Code reports those changes before it answers a later request.
+    await readGrid();
+    const { viewColumn } = vscode.window.tabGroups.activeTabGroup;
+    const hasMoved = describeActivePlace() !== this.#startingPlace;
+    return hasMoved && viewColumn !== (await this.#group);
+  }
+
+  /** Closes the previews. The other logs go back to where they were, unless they `stayLinedUp`. */
+  async cancel(stayLinedUp: boolean): Promise<void> {
     const { lineUp } = this.#services;
     await this.#closePreviews();
-    const hasClicked = mayHaveClicked && describeActivePlace() !== this.#startingPlace;
-    if (hasClicked) await lineUp.keep();
+    if (stayLinedUp) await lineUp.keep();
     else await lineUp.putBack();
     await this.#moveGroupBack();
-    return hasClicked;
   }
 
   #editorOf({ uri }: EditorLocation): vscode.TextEditor | undefined {
@@ -162,7 +170,6 @@ export class PickPreviews {
   }
 }
 
-/** Describes the active group, its tab and its cursor. VS Code does not say what closed a pick, but a click changes one. */
 function describeActivePlace(): string {
   const { viewColumn, activeTab } = vscode.window.tabGroups.activeTabGroup;
   const uri = activeTab?.input instanceof vscode.TabInputText ? activeTab.input.uri.toString() : '';

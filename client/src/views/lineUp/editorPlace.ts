@@ -19,7 +19,7 @@ export function rememberPlace(editor: vscode.TextEditor, allLogs: AllLogs): PutB
   const { document, selection, visibleRanges } = editor;
   const topLine = visibleRanges[0]?.start.line ?? 0;
   if (isAllLogs(document)) return rememberRows(allLogs, topLine, selection);
-  const wasPreview = activeTabOf(editor)?.isPreview ?? false;
+  const wasPreview = groupOf(editor)?.activeTab?.isPreview ?? false;
   return async (current) => {
     const isSameDocument = current.document.uri.toString() === document.uri.toString();
     const shown = isSameDocument ? current : await returnToSlice(current, document.uri, wasPreview);
@@ -53,10 +53,11 @@ async function returnToSlice(
   slice: vscode.Uri,
   preview: boolean,
 ): Promise<vscode.TextEditor> {
-  const replacement = activeTabOf(editor);
+  const replacement = editor.document.uri.toString();
   const shown = await showInPlaceOf(editor, slice, preview);
-  // One preview replaces another by itself.
-  if (replacement?.isPreview && !preview) await vscode.window.tabGroups.close(replacement, true);
+  const isReplacement = ({ input, isPreview }: vscode.Tab): boolean =>
+    isPreview && input instanceof vscode.TabInputText && input.uri.toString() === replacement;
+  await vscode.window.tabGroups.close(groupOf(shown)?.tabs.filter(isReplacement) ?? [], true);
   return shown;
 }
 
@@ -68,5 +69,5 @@ export const showInPlaceOf = (
 ): Thenable<vscode.TextEditor> =>
   vscode.window.showTextDocument(uri, { viewColumn, preserveFocus: true, preview });
 
-const activeTabOf = (editor: vscode.TextEditor): vscode.Tab | undefined =>
-  vscode.window.tabGroups.all.find(({ viewColumn }) => viewColumn === editor.viewColumn)?.activeTab;
+const groupOf = (editor: vscode.TextEditor): vscode.TabGroup | undefined =>
+  vscode.window.tabGroups.all.find(({ viewColumn }) => viewColumn === editor.viewColumn);
