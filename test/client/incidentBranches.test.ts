@@ -361,20 +361,12 @@ describe('the incident page', () => {
       'Copy',
       'Ask an Assistant',
     ]);
-    assert.deepEqual(linksOf({ ...dated, undated: true }), [
-      'Summary',
-      'All Logs',
-      'Timeline',
-      'Copy',
-      'Ask an Assistant',
-    ]);
+    assert.deepEqual(linksOf({ ...dated, undated: true }), ['Summary', 'Copy', 'Ask an Assistant']);
   });
 
-  it('always links to All Logs and the timeline, unless no log has dates', () => {
+  it('links to All Logs and the timeline only at its own time, because the list leads to the whole', () => {
     const { span: _, ...undated } = answer;
     const targets: PageTarget[] = [
-      { is: 'summary' },
-      { is: 'files' },
       { is: 'session', id: '0x1' },
       { is: 'recurrence', began: pause.from, ensemble: pause.ensemble },
     ];
@@ -382,5 +374,7 @@ describe('the incident page', () => {
       assert.match(pageBar(target, answer), />All Logs<.*>Timeline</, target.is);
       assert.doesNotMatch(pageBar(target, undated), /All Logs|Timeline/, target.is);
     }
+    for (const is of ['summary', 'files'] as const)
+      assert.doesNotMatch(pageBar({ is }, answer), />(?:All Logs|Timeline|Unusual|Files)</);
   });
 });

@@ -107,6 +107,24 @@ describe('the verdict in the pick', () => {
   });
 });
 
+describe('the traffic in the pick', () => {
+  const direction = (words: string, line: number, more = {}) => ({
+    words,
+    lines: [lineAt(line, -1_000, 'packet')],
+    ...more,
+  });
+  const rowsWith = (more: object): string[] =>
+    verdictRows(answerWith({ incident: { ...findingWith('yes', 'Kept.'), ...more } }))
+      .filter(({ role }) => role === 'traffic')
+      .map(({ text }) => text);
+
+  it('has a row for each direction that the data shows', () => {
+    const lost = direction('lost', 1);
+    assert.deepEqual(rowsWith({ traffic: [lost, direction('delivered', 2)] }), ['lost', 'delivered']);
+    assert.deepEqual(rowsWith({ traffic: [lost, direction('', 2, { inconclusive: true })] }), ['lost']);
+  });
+});
+
 describe('quiet servers', () => {
   it('share a row, and Next Correlated Log still visits each', () => {
     const answer = answerWith({});
@@ -117,10 +135,19 @@ describe('quiet servers', () => {
     assert.equal(logsToVisit(answer).length, 3);
   });
 
-  it('keep their rows if only one has a log to go to', () => {
+  it('keep their row if there is only one, and the starting line gets none', () => {
     const pivot = { ...answerWith({}).pivot, member: { myid: 1, name: 'zk-1' } } as Correlation['pivot'];
     const { servers, quietServers } = pickLayout(answerWith({ pivot, logs: [serverLog(2)] }));
-    assert.deepEqual([servers.length, quietServers.length], [2, 0]);
+    assert.deepEqual([servers.length, quietServers.length], [1, 0]);
+  });
+
+  it('have another row than the servers whose logs have ended', () => {
+    const ended = (myid: number, explanation: string): LogHits =>
+      serverLog(myid, { landing: 'ends-before', explanation });
+    const logs = [serverLog(1), serverLog(2), ended(3, 'ends 1 min earlier'), ended(4, 'ends 1 min earlier')];
+    const textsOf = (all: LogHits[]) => quietTexts(pickLayout(answerWith({ logs: all })).absentServers);
+    assert.deepEqual(textsOf(logs), { names: 'server 3, server 4', status: 'ends 1 min earlier' });
+    assert.equal(textsOf([...logs, ended(5, 'ends 9 s earlier')]).status, 'their logs end earlier');
   });
 
   it('do not include one whose log has ended, or whose clock is wrong', () => {

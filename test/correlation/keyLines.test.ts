@@ -64,14 +64,30 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     assert.equal(exception, 'Exception when following the leader · SocketException: Broken pipe');
   });
 
-  it('follow one row for each direction of the traffic, which leads to its measurement', async () => {
-    const rows = verdictRows(await request).filter(({ role }) => role === 'traffic');
+  it('begin with the GC, and the traffic that only confirms it is folded', async () => {
+    const answer = await request;
+    const { lines, foldedLines } = pickLayout(answer);
+    assert.ok(verdictRows(answer).every(({ role }) => role !== 'traffic'));
+    assert.equal(lines.map(lineText)[0], '−9.2 s  server 4  gc.log:201');
     assert.deepEqual(
-      rows.map(({ text, at }) => `${text} ${nameOf(at!.uri)}`),
+      foldedLines
+        .filter(({ source }) => source === 'traffic')
+        .map(({ brief, uri }) => `${brief} ${nameOf(uri)}`),
       [
         'server 5 → server 4: 34 packets acknowledged, no reply in time capture/quorum.pcap',
         'server 4 → server 5: delivered, 35 of 35 packets arrived capture/quorum.pcap',
       ],
+    );
+    assert.doesNotMatch(formatEvidence(answer, 'text', nameOf), /^Traffic$/m);
+    assert.match(formatEvidence(answer, 'text', nameOf, { all: true }), /^Traffic\n {2}server 5 → server 4/m);
+  });
+
+  it('have one open row in the pick for what a server logged at once', async () => {
+    const { lines, servers } = pickLayout(await request);
+    const rows = [...lines, ...servers.flatMap(({ line, status }) => (line && !status ? line : []))];
+    assert.deepEqual(
+      rows.filter(({ deltaMs }) => deltaMs > 6_000).map(({ line }) => line),
+      [215],
     );
   });
 
@@ -80,7 +96,7 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     const locations = (answer.keyLines ?? []).map(({ uri, line }) => `${nameOf(uri)}:${line + 1}`);
     assert.deepEqual(
       formatEvidence(answer, 'text', nameOf)
-        .split('\n\n')[3]
+        .split('\n\n')[2]
         ?.match(/\S+:\d+(?=\)$)/gm),
       locations,
     );
@@ -91,20 +107,20 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     );
   });
 
-  it('leave room in the pick for every server, and no line is there twice', async () => {
+  it('leave room in the pick for every other server, and no line is there twice', async () => {
     const { lines, foldedLines, servers, quietServers, logs } = pickLayout(await request);
     assert.ok(lines.length + servers.length - Math.max(0, quietServers.length - 1) + logs.length <= 8);
     assert.ok(lines.map(lineText).includes('−9.2 s  server 4  gc.log:201'));
     assert.deepEqual(
       servers.map(({ name, host }) => `${name} ${host}`),
-      [1, 2, 3, 4, 5].map((id) => `server ${id} zk-${id}`),
+      [1, 2, 3, 4].map((id) => `server ${id} zk-${id}`),
     );
     const all = [
       ...lines,
       ...foldedLines,
       ...servers.flatMap(({ line, status }) => (status ? [] : (line ?? []))),
     ];
-    assert.deepEqual(all.map(({ line = 0 }) => line + 1).sort(), [201, 216, 281, 284, 298]);
+    assert.deepEqual(all.map(({ line = 0 }) => line + 1).sort(), [201, 216, 281, 284, 298, 914, 915]);
   });
 
   it('stay where they are when unusual rows arrive late', async () => {

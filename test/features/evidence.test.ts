@@ -152,12 +152,12 @@ a torn<|> line
     const text = formatEvidence(enriched, 'text', nameOf);
     assert.match(
       text,
-      /^8 · 10\.0\.0\.8 \[31m · follower · node8\/zookeeper\.log:2 {2}20 ms after\n {2}time zone UTC [^\n]*\n {2}server 8 becomes looking \+0\.034 s$/m,
+      /^8 · 10\.0\.0\.8 · follower · node8\/zookeeper\.log:2 {2}20 ms after\n {2}time zone UTC [^\n]*\n {2}server 8 becomes looking \+0\.034 s$/m,
     );
     assert.equal(text.match(/becomes/g)?.length, 1, 'shown once for all logs of a server');
     assert.match(
       formatEvidence(enriched, 'markdown', nameOf),
-      /^#### 8 · 10\.0\.0\.8 \\\[31m · follower · node8\/zookeeper\.log:2 · 20 ms after$/m,
+      /^#### 8 · 10\.0\.0\.8 · follower · node8\/zookeeper\.log:2 · 20 ms after$/m,
     );
   });
 });

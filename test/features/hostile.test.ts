@@ -8,9 +8,11 @@ import { gcLog } from '../support/lines.ts';
 import { assertHarmless, htmlOf, visibleLines } from '../support/markdown.ts';
 import { isValidFileName } from '../support/platform.ts';
 
-/** Normalises a text for comparison: control characters and runs of spaces become one space. */
+/** Normalises a text for comparison: colour codes go, and control characters and runs of spaces become one space. */
 const normalised = (text: string): string =>
   text
+    // eslint-disable-next-line no-control-regex -- colour codes begin with ESC
+    .replace(/\x1b\[\d+m/g, '')
     .replace(new RegExp(HIDDEN, 'gu'), ' ')
     .replace(/[\n\u00a0]/g, ' ')
     .replace(/ +/g, ' ')

@@ -32,8 +32,6 @@ describe('the story of a finding', () => {
   it('goes from the cause to the end', async () => {
     assert.deepEqual(rowsOf({ ...(await sampleIncident(0)), unusual: [] }), [
       'cause: server 4 paused for 15.7 s (Full GC)',
-      'traffic: server 5 → server 4: 34 packets acknowledged, no reply in time',
-      'traffic: server 4 → server 5: delivered, 35 of 35 packets arrived',
       'effect: server 5 (leader) timed out waiting for server 4',
       'end: server 4 rejoined',
     ]);

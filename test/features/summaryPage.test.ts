@@ -65,7 +65,7 @@ describe('the summary page', () => {
 
   it('names the day once, and leaves out a change without a verdict', async () => {
     const html = await pageFor([dropsOut(400)]);
-    assert.match(html, /· 2026-03-02 · times in UTC[^]*>10:06:40</);
+    assert.match(html, /<p>2026-03-02 · times in UTC[^]*>10:06:40</);
     assert.doesNotMatch(html, /Upgrade/);
   });
 });

@@ -70,10 +70,24 @@ No log found for servers 2, 3, 7 and 8. Outages there are inferred from the othe
     assert.equal(
       await incidentsFrom(new LogFolder(paused).path),
       `
-06:17:38 zk-8 paused for 12.9 s (Full GC). The incident was over after 12.9 s. The logs do not show whether the quorum was kept.
+06:17:38 The JVM paused for 12.9 s (Full GC).
 No ZooKeeper server log found. These incidents are based on GC logs alone.
 `,
     );
+  });
+
+  it('describes the pauses of a GC log alone, and says nothing of ZooKeeper', async () => {
+    const gcLog = (ms: number): string =>
+      `[2026-03-02T10:00:20.000+0000][900.000s][info][gc] GC(7) Pause Full (Allocation Failure) 510M->505M(512M) ${ms}.000ms\n`;
+    assert.match(
+      await incidentsFrom(new LogFolder({ 'shop/gc.log': gcLog(3_000) }).path),
+      /^\nThe longest GC pause of the JVM took 3 s, from 2026-03-02 10:00:17\.000 UTC\.\n/,
+    );
+    const { path } = new LogFolder({ 'shop/gc.log': gcLog(12_000), 'cart/gc.log': gcLog(15_000) });
+    assert.match(await incidentsFrom(path), /^\n10:00:05 cart and shop paused for up to 15 s \(GC\)\.\n/);
+    const answer = await incidents((await openPaths([path], DEFAULT_SETTINGS)).snapshot);
+    for (const { words, effect, cause } of answer.incidents)
+      assert.doesNotMatch(`${words} ${effect} ${cause.fix}`, /quorum|voter|srvr|znode|restart/i);
   });
 
   it('distinguishes a lost leader from a follower that was cut off', async () => {

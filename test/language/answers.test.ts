@@ -92,7 +92,7 @@ describe('the sample incident in Chinese', () => {
   ZooKeeper 保持了 quorum。
   服务器 8 因丢包与服务器 9 的连接中断。
   影响  它在 ~13 s 后重新加入。
-  此时前后掉线：服务器 8。leader 是服务器 9。
+  leader 是服务器 9。
 
 流量
   服务器 9 → 服务器 8：丢失，5 次 TCP 重传后仍未收到  (zk-9-node-143/tcpmon-export.txt:7404)
@@ -104,11 +104,10 @@ describe('the sample incident in Chinese', () => {
   … 另有 1 行 (--all 可列出全部)
 
 此刻
-  服务器 2  zk-2-node-96 · follower             +0.314 s  Revalidating client: 0x902bc7d15913670  (zk-2-node-96/zookeeper.log:322)
-  服务器 3  zk-3-node-97 · follower             −0.651 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-3-node-97/zookeeper.log:310)
-  服务器 7  zk-7-node-109 · follower            −5.339 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-7-node-109/zookeeper.log:301)
-  服务器 8  zk-8-node-141 · looking → follower            起始行  (zk-8-node-141/zookeeper.log:373)
-  服务器 9  zk-9-node-143 · leader              +0.017 s  ******* GOODBYE /10.20.0.141:42652 (服务器 8) ********  (zk-9-node-143/zookeeper.log:572)
+  服务器 2  zk-2-node-96 · follower   +0.314 s  Revalidating client: 0x902bc7d15913670  (zk-2-node-96/zookeeper.log:322)
+  服务器 3  zk-3-node-97 · follower   −0.651 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-3-node-97/zookeeper.log:310)
+  服务器 7  zk-7-node-109 · follower  −5.339 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-7-node-109/zookeeper.log:301)
+  服务器 9  zk-9-node-143 · leader    +0.017 s  ******* GOODBYE /10.20.0.141:42652 (服务器 8) ********  (zk-9-node-143/zookeeper.log:572)
   … 7 个其他日志 (--all 可列出全部)
 
 处理建议  …

@@ -75,7 +75,7 @@ describe('log-lens report', () => {
     assert.equal(code, 0);
     assert.match(
       readFileSync(join(cwd, 'report.md'), 'utf8'),
-      /\n### Connections\n\n- Server 8 lost its leader \(server 9 → server 8: unknown, 2 TCP retransmissions; server 8 → server 9: unknown, not measured\)\.\n/,
+      /\n### Connections\n\n- Server 8 lost its leader \(server 9 → server 8: 2 TCP retransmissions; server 8 → server 9: the data does not show what happened\)\.\n/,
     );
   });
 

@@ -19,6 +19,7 @@ export const FOLDS = {
   lines: 'more lines',
   changes: 'changes',
   servers: 'quiet servers',
+  absent: 'absent servers',
   logs: 'other logs',
 };
 
@@ -42,7 +43,8 @@ export function pickLayout(answer: Correlation, isLate = false): CorrelationLayo
   const except = incident?.precededBy?.flatMap(({ lines }) => lines.slice(0, 1)) ?? [];
   const layout = layOutCorrelation(answer, { room, isLate, except });
   const isWrapped = !incident && layout.bestUnusual && wrappedMessage(layout.bestUnusual).rest;
-  const open = [...layout.lines, ...layout.servers.filter((row) => !layout.quietServers.includes(row))];
+  const folded = [...layout.quietServers, ...layout.absentServers];
+  const open = [...layout.lines, ...layout.servers.filter((row) => !folded.includes(row))];
   const hasClockRow = withAssumedZone(answer, open).length > 0;
   const extra = Number(!!isWrapped) + Number(hasClockRow);
   return extra > 0 ? layOutCorrelation(answer, { room: room - extra, isLate, except }) : layout;
@@ -72,8 +74,15 @@ export const wrappedMessage = (line: ListedLine): ReturnType<typeof wrapped> =>
 /** More quiet servers than this are counted instead of named. */
 const MAX_NAMED_SERVERS = 4;
 
-/** Returns the texts of the row that quiet servers share. */
-export function quietTexts(servers: readonly ServerRow[]): { names: string; status: string } {
+/** Returns the texts of the row that quiet or absent servers share. */
+export function quietTexts(
+  servers: readonly ServerRow[],
+  listed: readonly ListedLine[] = [],
+): { names: string; status: string } {
+  // A log that is silent at the pivot may have a later line in the list.
+  const isListed = servers.some(
+    ({ uri, log }) => log?.landing === 'silent' && listed.some((line) => line.uri === uri),
+  );
   const [status = '', other] = new Set(
     servers.map((server) => (server.log?.landing === 'silent' ? t('nothing logged') : server.status)),
   );
@@ -82,8 +91,15 @@ export function quietTexts(servers: readonly ServerRow[]): { names: string; stat
       servers.length > MAX_NAMED_SERVERS
         ? t('{0} servers', servers.length)
         : servers.map(({ name }) => name).join(t(', ')),
-    status: other ? t('nothing else stands out') : status,
+    status: other || isListed ? commonStatus(servers) : status,
   };
+}
+
+function commonStatus(servers: readonly ServerRow[]): string {
+  const landing = servers[0]?.log?.landing;
+  if (servers.some(({ log }) => log?.hits.length !== 0 || log.landing === 'silent'))
+    return t('nothing else stands out');
+  return landing === 'ends-before' ? t('their logs end earlier') : t('their logs start later');
 }
 
 /**
@@ -229,7 +245,7 @@ export function initialRow<Row extends RankedRow>(
     withRole('late unusual') ??
     withRole('unusual') ??
     withRole('quiet') ??
-    rows.find(({ key }) => key === FOLDS.servers) ??
+    rows.find(({ key }) => key === FOLDS.servers || key === FOLDS.absent) ??
     rows.find(({ key }) => key === ASK_KEY)
   );
 }

@@ -94,10 +94,8 @@ export const latePartOf = ({ still, before }: Correlation): Late =>
  */
 export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late: Late): PickRow[] {
   const isLate = late !== undefined && answer.still !== undefined;
-  const { lines, foldedLines, lateLine, bestUnusual, servers, quietServers, logs, foldedLogs } = pickLayout(
-    answer,
-    isLate,
-  );
+  const layout = pickLayout(answer, isLate);
+  const { lines, foldedLines, lateLine, bestUnusual, servers, logs, foldedLogs } = layout;
   const { before, scope } = answer;
   const toRow = (line: ListedLine): PickRow => {
     const row = lineRow(line, answer);
@@ -124,11 +122,13 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
       ];
   const rest = new Map(foldedLogs.map((row) => [row.uri, row]));
   // Which servers are quiet is known only with the finding.
-  const quiet = late === 'finding' ? [] : quietServers;
-  const areQuietOpen = quiet.length === 0 || unfolded.has(FOLDS.servers);
+  const shared = [
+    { key: FOLDS.servers, members: layout.quietServers },
+    { key: FOLDS.absent, members: layout.absentServers },
+  ].filter(({ members }) => late !== 'finding' && members.length > 0);
   const openServers = [
-    ...servers.filter((server) => !quiet.includes(server)),
-    ...(areQuietOpen ? quiet : []),
+    ...servers.filter((server) => !shared.some(({ members }) => members.includes(server))),
+    ...shared.flatMap(({ key, members }) => (unfolded.has(key) ? members : [])),
   ];
   const serverRows = openServers.flatMap((server) => {
     const row = logRow(server, answer);
@@ -151,7 +151,7 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
   ];
   const atThisMoment = section(t('at this moment'), [
     ...serverRows,
-    ...(areQuietOpen ? [] : [quietRow(quiet)]),
+    ...shared.flatMap(({ key, members }) => (unfolded.has(key) ? [] : sharedRow(key, members, lines))),
     ...[...logs, ...(isOpen ? rest.values() : [])].map((log) => logRow(log, answer)),
     ...(isOpen ? [] : [foldRow(FOLDS.logs, otherLogsText(rest.size))]),
     ...(scope.name === 'open' ? [WORKSPACE_ROW] : []),
@@ -197,11 +197,11 @@ const foldRow = (key: string, text: string): PickRow => ({
   isFold: true,
 });
 
-function quietRow(servers: readonly ServerRow[]): PickRow {
-  const { names, status } = quietTexts(servers);
+function sharedRow(key: string, servers: readonly ServerRow[], listed: readonly ListedLine[]): PickRow {
+  const { names, status } = quietTexts(servers, listed);
   const zone = servers.find(({ log }) => log?.zone.assumed)?.log?.zone;
   return {
-    ...plainRow(FOLDS.servers, `$(server)  ${escapeLabel(names)}`),
+    ...plainRow(key, `$(server)  ${escapeLabel(names)}`),
     description: joined(' · ', status, zone && t('time zone {0} assumed', zoneLabel(zone.name))),
     isFold: true,
   };

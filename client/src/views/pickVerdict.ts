@@ -4,8 +4,8 @@ import {
   formatSpan,
   type Incident,
   type LineLocation,
+  openTrafficRows,
   textWidth,
-  trafficRows,
   writerNames,
 } from '#protocol';
 
@@ -39,7 +39,7 @@ export const verdictRows = (answer: Correlation): VerdictRow[] =>
   [
     ...stateRow(answer),
     ...causeRows(answer),
-    ...trafficRows(answer.incident).map((at, index): VerdictRow => ({
+    ...openTrafficRows(answer.incident).map((at, index): VerdictRow => ({
       key: `traffic ${index}`,
       role: 'traffic',
       icon: 'arrow-swap',

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import type { Clock } from '../log/clock.ts';
+import { withoutColourCodes } from '../log/copiedText.ts';
 import { type Instant, type Stamp, stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 import type { Hit, LogHits } from '../protocol/correlation.ts';
@@ -103,7 +104,9 @@ export function hitOf(record: LogRecord, clock: Clock, pivot: Instant): Hit {
   const instant = clock.toInstant(record.stamp);
   const deltaMs = instant - pivot;
   const exception = fields['exception'];
-  const text = truncate(typeof exception === 'string' ? `${message} · ${exception}` : message);
+  const text = withoutColourCodes(
+    truncate(typeof exception === 'string' ? `${message} · ${exception}` : message),
+  );
   // The line number is NaN if the record was found without an index.
   const hit: Hit = Number.isNaN(line)
     ? { byteOffset, instant, deltaMs, text }

@@ -36,6 +36,8 @@ export interface Server {
    * Without a myid, it is then called "the server".
    */
   readonly isUnnamed?: boolean;
+  /** True if all that is known of it is a GC log, which any Java program may have written. */
+  readonly isAnyJvm?: true;
   /** True if `node` is only the place of its excerpt in the notes. */
   readonly hasPlaceholderName?: boolean;
   /** Its name, derived from the folders of its logs. */

@@ -3,11 +3,14 @@ import type { Instant } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
 import type { Server } from './cluster.ts';
 
-type NamedServer = Pick<Server, 'myid' | 'node' | 'isUnnamed'>;
+type NamedServer = Pick<Server, 'myid' | 'node' | 'isUnnamed' | 'isAnyJvm'>;
 
 /** Returns `server 8`. Without a myid, returns the name from its folders, or `the server` if it has none. */
-export const serverName = ({ myid, node, isUnnamed }: NamedServer): string =>
-  myid === undefined ? (isUnnamed ? t('the server') : node) : t('server {0}', myid);
+export function serverName({ myid, node, isUnnamed, isAnyJvm }: NamedServer): string {
+  if (myid !== undefined) return t('server {0}', myid);
+  if (isAnyJvm) return isUnnamed ? t('the JVM') : t('the JVM of {0}', node);
+  return isUnnamed ? t('the server') : node;
+}
 
 /** Formats a list of servers: `servers 2, 3 and 9`, or `server 2 and 10.0.0.3` if some have no myid. */
 export function formatServerList(servers: readonly NamedServer[]): string {

@@ -7,6 +7,7 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { longestElection } from '../facts/outages/elections.ts';
 import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
+import { isOnlyGcLogs } from '../facts/pauses/gcOnlyServers.ts';
 import { periodsBegunIn } from '../facts/roles/periods.ts';
 import { writerText } from '../facts/storage/writes.ts';
 import type { Interval } from '../log/instant.ts';
@@ -66,7 +67,9 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   // Excerpts show neither all affected servers nor the size of the ensemble.
   const affected = primary.dropouts ? 0 : outageServers.length + stillOut.length;
   const isEndUnknown = primary.dropouts !== undefined && outages.some((outage) => outage.isEndUnknown);
-  const parts = isEndUnknown ? [] : withoutRedundant(recovery, quorum, incident);
+  // A GC log alone shows the pause, and nothing of what it did.
+  const isOnlyPause = isOnlyGcLogs(cluster);
+  const parts = isEndUnknown || isOnlyPause ? [] : withoutRedundant(recovery, quorum, incident);
   const impact = parts.map(({ sentence }) => sentence);
   // The heading of the summary says that it is from excerpts, which rarely show a whole outage.
   const { isSparse } = cluster.coverage;
@@ -99,7 +102,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
     ...(recovery.duration && { duration: recovery.duration }),
     ...(parts.some(({ isQuorumKept }) => isQuorumKept) && { quorumKept: true }),
     ...effectFields(
-      quorum?.short,
+      !isOnlyPause && quorum?.short,
       recovery.short,
       affected > 1 && t('{0} of {1} servers affected', affected, cluster.size),
     ),

@@ -12,6 +12,17 @@ export const findTerminalCodes = (line: string): { start: number; end: number }[
     end: index + code.length,
   }));
 
+/** A colour code whose ESC was dropped, or spelled out as syslog and kubectl do. */
+const BROKEN_CODES = /(?:\^\[|#033|\\x1b|\\u001b|\\033|\ufffd)?\[\d{1,3}(?:;\d{1,3}){0,8}m(?!\])/g;
+/** Without ESC, `[5m` may be a duration. A reset or a list of attributes is none. */
+const SIGN_OF_CODES = /\[(?:0|\d{1,3}(?:;\d{1,3}){1,8})m(?![\]s])/;
+
+/** Removes terminal escape sequences, and the colour codes whose ESC was lost. */
+export function withoutColourCodes(text: string): string {
+  const plain = withoutTerminalCodes(text);
+  return SIGN_OF_CODES.test(plain) ? plain.replace(BROKEN_CODES, '') : plain;
+}
+
 export const withPlainSpaces = (text: string): string => text.replaceAll(NO_BREAK_SPACES, ' ');
 
 /**

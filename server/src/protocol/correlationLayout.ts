@@ -6,7 +6,7 @@ import { isSameLine } from './lineLocation.ts';
 import type { LogWriter } from './member.ts';
 import { isError, rankLogs } from './rankLogs.ts';
 import { groupByServer, type ServerLogs, writerNames } from './serverLogs.ts';
-import { trafficRows } from './traffic.ts';
+import { directionLines, openTrafficRows } from './traffic.ts';
 import { DAY_MS } from './units.ts';
 import { neededLabelOf, type UnusualRow } from './unusual.ts';
 
@@ -41,6 +41,8 @@ export interface CorrelationLayout {
   readonly servers: ServerRow[];
   /** Those servers that share one row in the pick, because they have nothing to add. Never only one. */
   readonly quietServers: ServerRow[];
+  /** Those that share another row, because their logs all end before the pivot or all start after it. */
+  readonly absentServers: ServerRow[];
   /** The logs that have no server's row, the most notable first. */
   readonly logs: LogRow[];
   readonly foldedLogs: LogRow[];
@@ -60,6 +62,9 @@ const OPEN_LINES = { min: 2, max: 6 };
 const MAX_SERVERS = 15;
 /** This many other logs are open if there are no more, or no other server to go to. */
 const MAX_OPEN_LOGS = 3;
+
+/** Lines of one log that are closer than this show one event, and the same distance. */
+const SAME_ROW_MS = 100;
 
 /** Identifies a line by its number, or all that have one text. */
 const lineKey = (uri: string, line: number | string | undefined): string => `${uri} ${line}`;
@@ -89,7 +94,7 @@ export function layOutCorrelation(
     .filter(({ name, main }) => (main ? !isLeftOut(main) : name !== ''))
     .slice(0, MAX_SERVERS)
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const taken = [...except, ...trafficRows(answer.incident)].map(({ uri, line }) => lineKey(uri, line));
+  const taken = [...except, ...openTrafficRows(answer.incident)].map(({ uri, line }) => lineKey(uri, line));
   const known = new Set(taken);
   /** Keeps the lines that are not the pivot's, and that no earlier call has kept. */
   const takeNew = (lines: readonly ListedLine[]): ListedLine[] => {
@@ -103,31 +108,42 @@ export function layOutCorrelation(
     return kept;
   };
   const keyLines = takeNew([...namedActions(answer), ...rankKeyLines(answer, nameOf)]);
+  const traffic = takeNew(foldedTraffic(answer));
+  const hasRoom = room === undefined;
+  const events = keyLines.filter((line, rank) => hasRoom || !repeatsEvent(line, keyLines.slice(0, rank)));
   const unusualLines = (rows: readonly UnusualRow[] = []): ListedLine[] =>
     takeNew(
       rows.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0)).flatMap((row) => lineOfRow(row, pivot.instant)),
     );
   const [unusual, minor] = [unusualLines(before?.rows), unusualLines(before?.folded)];
   // Key lines give way to what was unusual: the finding sums them up, and the servers' rows take them.
-  const wanted = [...keyLines.slice(0, 1), ...(isLate ? [] : unusual), ...keyLines.slice(1)];
+  const wanted = [...events.slice(0, 1), ...(isLate ? [] : unusual), ...events.slice(1)];
   const withLines = (
     count: number,
-  ): Pick<CorrelationLayout, 'lines' | 'servers' | 'quietServers'> & { shown: Set<string> } => {
+  ): Pick<CorrelationLayout, 'lines' | 'servers' | 'quietServers' | 'absentServers'> & {
+    shown: Set<string>;
+  } => {
     const lines = wanted.slice(0, count - Number(isLate));
     const shown = new Set([
       ...taken,
       ...lines.flatMap(({ uri, line, text }) => [lineKey(uri, line), lineKey(uri, text)]),
     ]);
-    const left = keyLines.filter(({ uri, line }) => !shown.has(lineKey(uri, line)));
-    const servers = groups.map((group) => serverRow(group, answer, left, shown));
-    // A fold for the starting line and one other log would only cost a key press.
-    const quiet = servers.filter((row) => isQuiet(row) && row.log).length > 1 ? servers.filter(isQuiet) : [];
-    const rowCount = count + servers.length - Math.max(0, quiet.length - 1);
-    return room !== undefined && rowCount > room && count > OPEN_LINES.min
+    const left = events.filter(({ uri, line }) => !shown.has(lineKey(uri, line)));
+    const isShown = (uri: string, hit: Hit): boolean =>
+      [hit.line, hit.text].some((part) => shown.has(lineKey(uri, part))) ||
+      (!hasRoom && repeatsEvent({ uri, deltaMs: hit.deltaMs }, lines));
+    const servers = groups.flatMap((group) => serverRow(group, answer, left, isShown) ?? []);
+    const quietServers = unlessSingle(servers.filter(isQuiet));
+    const absentServers = findAbsent(servers);
+    const sharedRows = [quietServers, absentServers].filter(({ length }) => length > 0);
+    const rowCount = count + servers.length - sharedRows.flat().length + sharedRows.length;
+    return !hasRoom && rowCount > room && count > OPEN_LINES.min
       ? withLines(count - 1)
-      : { lines, shown, servers, quietServers: quiet };
+      : { lines, shown, servers, quietServers, absentServers };
   };
-  const { lines, shown, servers, quietServers } = withLines(room === undefined ? Infinity : OPEN_LINES.max);
+  const { lines, shown, servers, quietServers, absentServers } = withLines(
+    hasRoom ? Infinity : OPEN_LINES.max,
+  );
   const isLeft = ({ uri, line }: LineLocation): boolean => !shown.has(lineKey(uri, line));
   const ofServers = new Set(servers.map(({ log }) => log));
   const others = ranked.filter((log) => !ofServers.has(log));
@@ -146,13 +162,14 @@ export function layOutCorrelation(
   const lateLine = isLate ? unusual.find(isLeft) : undefined;
   return {
     lines: lines.sort(byTime),
-    foldedLines: [...keyLines, ...unusual, ...minor]
+    foldedLines: [...keyLines, ...traffic, ...unusual, ...minor]
       .filter((line) => isLeft(line) && line !== lateLine)
       .sort(byTime),
     lateLine,
     bestUnusual: isLate ? undefined : bestOf(unusual.filter((line) => lines.includes(line))),
     servers,
     quietServers,
+    absentServers,
     logs: logRows,
     foldedLogs: others.filter((log) => !logs.includes(log)).map((log) => logRow(log, nameOf(log), known)),
   };
@@ -174,7 +191,42 @@ const isDaysAway = ({ hits, nearest }: LogHits): boolean =>
 const isQuiet = ({ name, status, log }: ServerRow): boolean =>
   name !== '' &&
   status !== undefined &&
-  (!log || (!log.clockNote && (log.hits.length > 0 || log.landing === 'silent')));
+  log !== undefined &&
+  !log.clockNote &&
+  (log.hits.length > 0 || log.landing === 'silent');
+
+/** A fold for one server would only cost a key press. */
+const unlessSingle = (servers: ServerRow[]): ServerRow[] => (servers.length > 1 ? servers : []);
+
+/** Finds the servers whose logs miss the pivot in the same way. */
+function findAbsent(servers: readonly ServerRow[]): ServerRow[] {
+  const unused = servers.filter(
+    ({ name, status, log }) =>
+      name !== '' && status !== undefined && log?.hits.length === 0 && !log.clockNote,
+  );
+  const ended = unused.filter(({ log }) => log?.landing === 'ends-before');
+  const later = unused.filter(({ log }) => log?.landing === 'starts-after');
+  return unlessSingle(ended.length >= later.length ? ended : later);
+}
+
+/** Whether a line was logged together with one of some others, in the same log. */
+const repeatsEvent = (line: Pick<ListedLine, 'uri' | 'deltaMs'>, others: readonly ListedLine[]): boolean =>
+  others.some(
+    ({ uri, deltaMs, undated }) =>
+      !undated && uri === line.uri && Math.abs(deltaMs - line.deltaMs) < SAME_ROW_MS,
+  );
+
+/** Lists the directions of the traffic that only confirms a logged cause. */
+function foldedTraffic({ incident, pivot }: Correlation): ListedLine[] {
+  const lines = incident?.trafficFolded ? directionLines(incident) : [];
+  return lines.map(({ words, ...line }) => ({
+    ...line,
+    source: t('traffic'),
+    title: words,
+    brief: words,
+    deltaMs: line.instant - pivot.instant,
+  }));
+}
 
 const byTime = (a: ListedLine, b: ListedLine): number => a.instant - b.instant;
 
@@ -250,20 +302,21 @@ function logRow(log: LogHits, name: string, listed: ReadonlySet<string>): LogRow
   };
 }
 
-/** Chooses a server's most notable line that is not `shown`. Its own log comes before those of its host. */
+/**
+ * Chooses a server's most notable line that is not shown yet. Its own log comes before those of its host. The
+ * pivot's server has no row if it has nothing but the pivot.
+ */
 function serverRow(
   server: ServerLogs,
   { pivot, keyLines }: Correlation,
   foldedKeyLines: readonly ListedLine[],
-  shown: ReadonlySet<string>,
-): ServerRow {
+  isShown: (uri: string, hit: Hit) => boolean,
+): ServerRow | undefined {
   const { main, logs } = server;
   const uri = main?.uri ?? pivot.uri ?? '';
   const rowOf = (log: LogHits, line: Hit | undefined): ServerRow[] =>
-    line && ![line.line, line.text].some((part) => shown.has(lineKey(log.uri, part)))
-      ? [{ ...server, log, uri: log.uri, line }]
-      : [];
-  const row = { ...server, log: main, uri, line: main ? main.nearest : pivot };
+    line && !isShown(log.uri, line) ? [{ ...server, log, uri: log.uri, line }] : [];
+  const row = { ...server, log: main, uri, line: main?.nearest };
   const isNotable = (log: LogHits): boolean => log.hits.length > 0 && !isOnlyRoutine(log);
   // A line that notes quote leads to its original.
   const warnings = (main?.uri === pivot.uri ? [] : (main?.hits ?? []))
@@ -285,10 +338,9 @@ function serverRow(
         : [],
     ),
   ];
-  if (best) return best;
-  if (!main) return { ...row, status: t('the starting line') };
+  if (best || !main) return best;
   if (main.hits.length === 0) return { ...row, status: main.explanation };
-  const isListed = isNotable(main) || main.hits.some(({ line }) => shown.has(lineKey(uri, line)));
+  const isListed = isNotable(main) || main.hits.some((hit) => isShown(uri, hit));
   return { ...row, status: isListed ? t('listed above') : routineText(main) };
 }
 

@@ -26,6 +26,8 @@ export interface Traffic {
   lostAt: number;
   /** `server 10 → server 9: lost, 0 of 11 packets arrived`. */
   words: string;
+  /** Present if the data shows nothing about it beyond its `figures`. It then gets no row. */
+  inconclusive?: true;
   /** The line of the deciding measurement. */
   lines: IncidentLine[];
   figures: TrafficFigure[];
@@ -37,17 +39,28 @@ export interface WithTraffic {
   traffic?: Traffic[];
   /** Present if nothing was measured because that data ends too early. It leads to the end of the data. */
   trafficGap?: LineLocation & { words: string };
+  /** Present if a logged line gives the cause, such as a GC pause or a stop. The traffic only confirms it. */
+  trafficFolded?: true;
   /** The servers whose packet captures cover the time. */
   capturedOn?: ServerName[];
 }
 
-/** Lists what a first screen shows: both directions of the first connection, or else where the data ends. */
-export const trafficRows = ({ traffic = [], trafficGap }: WithTraffic = {}): (LineLocation & {
-  words: string;
-})[] =>
-  trafficGap
-    ? [trafficGap]
-    : traffic.slice(0, 2).flatMap(({ words, lines }) => lines.map((line) => ({ ...line, words })));
+export type TrafficRow = LineLocation & { words: string };
+
+/** Lists the lines of the first connection's directions, as far as the data shows what happened. */
+export const directionLines = ({ traffic = [] }: WithTraffic = {}): (IncidentLine & TrafficRow)[] =>
+  traffic
+    .slice(0, 2)
+    .filter(({ inconclusive }) => !inconclusive)
+    .flatMap(({ words, lines }) => lines.map((line) => ({ ...line, words })));
+
+/** Lists the rows about the traffic: its directions, or else where the data ends. */
+export const trafficRows = (incident: WithTraffic = {}): TrafficRow[] =>
+  incident.trafficGap ? [incident.trafficGap] : directionLines(incident);
+
+/** Lists those rows that a first screen shows, because the traffic decides. */
+export const openTrafficRows = (incident: WithTraffic = {}): TrafficRow[] =>
+  incident.trafficFolded ? [] : trafficRows(incident);
 
 /** Puts first the connection that the same two servers lost nearest to an instant. */
 export function trafficNear(traffic: readonly Traffic[], at: number): Traffic[] {

@@ -79,7 +79,7 @@ export const pageDocument = (
 
 /** Builds the bar with links to the summary, the previous and next finding, and the actions for this one. */
 export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined): string {
-  if (target.is === 'files') return filesBar(target.rotatedWith !== undefined, answer);
+  if (target.is === 'files') return filesBar(target.rotatedWith !== undefined);
   // An explanation is about pasted lines alone, and the other pages are not.
   if (target.is === 'lines') return `<nav>${askLink()}</nav>`;
   if (!answer || (target.is === 'session' && !answer.span)) return '';
@@ -87,6 +87,8 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
   const finding = target.is === 'recurrence' ? undefined : findingsOf(answer)[indexOfTarget(target, answer)];
   const index = finding ? findings.indexOf(finding) : -1;
   const subject = target.is === 'unusual' ? (target.about ?? SUMMARY) : target;
+  // The list itself leads to all of All Logs and of the timeline.
+  const hasOwnTime = !['summary', 'znodes'].includes(subject.is) && !(finding && 'undated' in finding);
   const pagerLink = (toIndex: number, arrow: string, name: string): string => {
     const other = findings[toIndex];
     return other
@@ -98,13 +100,8 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
     finding &&
       findings.length > 1 &&
       `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${'kind' in finding ? t('Incident {0}', answer.incidents.indexOf(finding) + 1) : t('Problem')} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
-    target.is === 'summary' && answer.span && link(t('Unusual'), SHOW_PAGE, { is: 'unusual' }),
     target.is === 'unusual' && target.about && link(t('Back'), SHOW_PAGE, target.about),
-    ...viewLinks(
-      finding && 'undated' in finding ? SUMMARY : subject,
-      target.is === 'znodes' ? undefined : answer,
-    ),
-    target.is === 'summary' && link(t('Files'), SHOW_PAGE, { is: 'files' }),
+    ...(hasOwnTime && answer.span ? viewLinks(subject) : []),
     finding && !('undated' in finding) && link(t('Correlate'), CORRELATE_INCIDENT, target),
     finding && link(t('Copy'), COPY_INCIDENT, target),
     target.is !== 'unusual' && promptSubjectOf(target, answer) && askLink(),
@@ -115,15 +112,14 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
 const askLink = (): string => link(t('Ask an Assistant'), ASK_ASSISTANT, { ofPage: true });
 
 /** Links to All Logs and the timeline, which open at the subject of the page. Both need logs with dates. */
-const viewLinks = (target: PageTarget, answer: IncidentsAnswer | undefined): string[] =>
-  answer?.span
-    ? [link(t('All Logs'), SHOW_ALL_LOGS, target), link(t('Timeline'), SHOW_TIMELINE, target)]
-    : [];
+const viewLinks = (target: PageTarget): string[] => [
+  link(t('All Logs'), SHOW_ALL_LOGS, target),
+  link(t('Timeline'), SHOW_TIMELINE, target),
+];
 
-function filesBar(isOneLog: boolean, answer: IncidentsAnswer | undefined): string {
+function filesBar(isOneLog: boolean): string {
   const parts = [
-    isOneLog ? link(t('Files'), SHOW_PAGE, { is: 'files' }) : link(t('Summary'), SHOW_PAGE, SUMMARY),
-    ...viewLinks(SUMMARY, answer),
+    ...(isOneLog ? [link(t('Files'), SHOW_PAGE, { is: 'files' })] : []),
     link(t('Assign Several…'), ASSIGN_SERVER, { uris: [] }),
     link(t('Set Several Clocks…'), SET_CLOCK, { uris: [] }),
   ];

@@ -1,3 +1,4 @@
+import { withoutColourCodes } from '../../log/copiedText.ts';
 import { commandIn, puppetChange, readAction, splitActionMessage } from '../../log/hostActivity.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import { withoutHeader } from '../../protocol/messageHeader.ts';
@@ -12,7 +13,8 @@ const BRACKETED_NUMBER = /^\[ {0,8}[\d.]{1,20}\] (?=.)/;
  * Shortens another program's message for a row that shows its time and host: `patroni: demoting self`, or
  * `sudo ops: systemctl stop zookeeper`. The masking of commands knows each of these prefixes.
  */
-export function shortMessage(message: string): string {
+export function shortMessage(logged: string): string {
+  const message = withoutColourCodes(logged);
   const action = readAction(message);
   if (!action) return bareMessage(message);
   // The line of a package has nothing but its versions besides.

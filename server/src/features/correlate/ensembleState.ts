@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { sentences } from '../../advice/step.ts';
 import { votersAt } from '../../facts/history/clusterTimeline.ts';
 import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
+import { isOnlyGcLogs } from '../../facts/pauses/gcOnlyServers.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
 import { witnessesAt } from '../../facts/sessions/witnesses.ts';
 import { majorityWriteIn } from '../../facts/storage/writes.ts';
@@ -10,6 +11,7 @@ import { instant, type Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import type { FileLocation } from '../../log/server.ts';
 import type { Correlation, EnsembleState } from '../../protocol/correlation.ts';
+import type { Incident } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 
@@ -50,7 +52,7 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   const state = stateOf(
     'unknown',
     title,
-    [...details, whyUnknown(moment, history), transactionsText(answer)],
+    [...details, !isOnlyGcLogs(history.cluster) && whyUnknown(moment, history), transactionsText(answer)],
     witnesses?.lost[0]?.event ?? answer.writers?.[0]?.first,
   );
   if (!witnesses) return state;
@@ -166,19 +168,26 @@ function servingState(
     .map(({ server }) => server);
   const leader =
     only([...new Set(phases.map((phase) => phase.witness?.period))])?.role === 'leading' && witness;
+  const isNamedByFinding = out.every(({ node }) => isSubjectOf(answer.incident, node));
   const isComplete = servings.length > 1 && out.length + unknown.length === 0;
   return stateOf(
     'yes',
     isKept ? t('ZooKeeper kept its quorum.') : t('ZooKeeper had a quorum at this time.'),
     [
       isComplete && t('{0} servers were available.', servings.length),
-      out.length > 0 && t('Out around this time: {0}.', formatServerList(out)),
+      !isNamedByFinding && t('Out around this time: {0}.', formatServerList(out)),
       unknown.length > 0 && t('State unknown: {0}.', formatServerList(unknown)),
       leader && t('The leader was {0}.', serverName(leader.server)),
     ],
     at,
   );
 }
+
+/** Whether a finding is about the outage of this server. */
+const isSubjectOf = (incident: Incident | undefined, node: string): boolean =>
+  incident !== undefined &&
+  incident.outages.length > 0 &&
+  incident.outages.every((outage) => outage.node === node);
 
 const transactionsText = ({ writers }: Correlation): string | undefined =>
   writers && t('Transactions were logged around this time.');

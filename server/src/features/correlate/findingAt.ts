@@ -50,7 +50,7 @@ type IncidentOrBurst = DiagnosedIncident | ExpiredSessions;
 
 /**
  * Finds the occurrence of an incident or problem that a pivot belongs to: the one that cites its line, that of
- * its client, host or session, or else the nearest in time. Others that apply are added to its `alsoSeen`. Rejects with
+ * its client, host, session or server, or else the nearest in time. Others that apply are added to its `alsoSeen`. Rejects with
  * the signal's reason.
  */
 export async function findingAt(
@@ -122,6 +122,10 @@ export async function findingAt(
   // An outage that only triggered the client's trouble does not explain it.
   const isOnlyTrigger = disruption !== undefined && outlastsOutages(disruption, cluster);
   const fresh = isOnlyTrigger ? [] : ongoing.filter(({ from }) => at - from < FRESH_MS);
+  const ownServer = pivot.uri === undefined ? undefined : cluster.ensemble.memberOf(pivot.uri)?.node.name;
+  const ofOwnServer = ongoing.filter(
+    ({ outages }) => !isOnlyTrigger && outages.some(({ node }) => node === ownServer),
+  );
   // A fault of the servers says more than a guess from the client's side.
   const faults =
     disruption && isInconclusive(disruption)
@@ -145,6 +149,7 @@ export async function findingAt(
     ...faults,
     ...(own ? [own] : []),
     ...incidentsOf(near.filter((found) => concerns(found, pivot, clients) && !isMinor(found))),
+    ...ofOwnServer,
     ...fresh,
     ...incidentsOf(near.filter((found) => !isBackground(found, pivot, clients))),
     ...ongoing,

@@ -13,9 +13,9 @@ import { type OutputBlock, listSection } from '../render/blocks.ts';
 import {
   adviceFields,
   findingEntry,
-  locationText,
   type OutputStyle,
   recordingScriptBlocks,
+  trafficTexts,
 } from '../render/incidentBlocks.ts';
 import { hostChangeBlocks } from './hostChanges.ts';
 import { lineBlocks, serverBlocks } from './rowBlocks.ts';
@@ -30,11 +30,11 @@ export function summaryBlocks(
   all: boolean,
 ): OutputBlock[] {
   const { incident, pivot, still: pauses = [], before: { changes } = {} } = answer;
-  const layout = layOutCorrelation(answer);
+  const layout = layOutCorrelation(answer, { except: all ? trafficRows(incident) : [] });
   const rowStyle = { ...style, isTerminal: format === 'text' };
   const hint = format === 'text' ? t('--all lists them') : '';
   return [
-    ...whatHappenedBlocks(answer, style),
+    ...whatHappenedBlocks(answer, style, all),
     ...lineBlocks(layout, answer, rowStyle, hint),
     ...(all ? hostChangeBlocks(changes, pivot.instant, style) : []),
     ...(!all && changes && hint ? [{ list: [`… ${hostChangesText(changes)} (${hint})`] }] : []),
@@ -50,25 +50,25 @@ export function summaryBlocks(
   ];
 }
 
-/** Lays out any pause that explains a reported duration, the finding without its advice, and ZooKeeper's state. */
-export function whatHappenedBlocks(answer: Correlation, style: OutputStyle): OutputBlock[] {
+/**
+ * Lays out any pause that explains a reported duration, the finding without its advice, and ZooKeeper's state.
+ * With `all`, the traffic is listed even if it decides nothing.
+ */
+export function whatHappenedBlocks(answer: Correlation, style: OutputStyle, all = false): OutputBlock[] {
   const { incident, overlappingPauses = [] } = answer;
   const pauses = overlappingPauses
     .filter(({ isCause }) => isCause)
     .map(({ words, text }) => t('A pause on this server {0}: {1}.', words, text));
   const state = stateRows(answer, style);
   if (!incident && pauses.length + state.length === 0) return [];
+  // The entry itself says where the data ends.
+  const listsTraffic = incident && (incident.trafficFolded ? all : !incident.trafficGap);
   return [
     { heading: t('What happened') },
     ...(pauses.length > 0 ? [{ list: pauses }] : []),
     ...(incident ? [{ entry: findingEntry({ ...incident, lines: [] }, style, '', false) }] : []),
     ...(state.length > 0 ? [{ list: state }] : []),
-    ...listSection(
-      t('Traffic'),
-      incident?.trafficGap
-        ? []
-        : trafficRows(incident).map((row) => `${row.words}  (${locationText(row, style)})`),
-    ),
+    ...listSection(t('Traffic'), listsTraffic ? trafficTexts(incident, style) : []),
   ];
 }
 
@@ -77,8 +77,13 @@ export function stateRows(
   { state, incident, nearestFinding: nearest, omissions }: Correlation,
   style: OutputStyle,
 ): string[] {
+  // Beside a finding, a bare "unknown" would seem to doubt it.
+  const isBare =
+    incident !== undefined && state?.writes === 'unknown' && state.details === '' && !state.clients;
   return [
-    state && sentences(state.title !== incident?.verdict?.state?.words && state.title, state.details),
+    state &&
+      !isBare &&
+      sentences(state.title !== incident?.verdict?.state?.words && state.title, state.details),
     !incident && omissions && t('The analysis is incomplete.'),
     !incident && nearest && t('Nearest finding: {0}, from {1}.', nearest.title, style.dateTime(nearest.from)),
   ].flatMap((row) => row || []);

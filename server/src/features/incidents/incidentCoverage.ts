@@ -4,10 +4,13 @@ import { type Cluster, isPartlyLogged, isServing, type Server } from '../../fact
 import { excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { finalStateOf, isStray } from '../../facts/history/history.ts';
 import { formatServerList, serverName } from '../../facts/names.ts';
+import { isOnlyGcLogs, pausesOfGcOnlyServers } from '../../facts/pauses/gcOnlyServers.ts';
+import { longestOf } from '../../facts/pauses/pauseSeries.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
 import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
+import { formatDuration } from '../../protocol/spans.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
@@ -35,7 +38,7 @@ export async function coverageNotes(
     return [t('No cause was found, but some warnings are not known, so this is no all-clear.')];
   if (!span && count === 0 && clientsWithoutServerLogs(cluster).length > 0)
     return clientNotes(cluster, counts);
-  if (!span) return [noSpanNote(cluster, count)];
+  if (!span) return [...(count === 0 ? await longestPauseNotes(cluster) : []), noSpanNote(cluster, count)];
   // Who quotes a few lines knows that they are not the whole story.
   if (cluster.coverage.isSparse) {
     if (count + counts.problems > 0) return missingLogNotes(cluster);
@@ -60,6 +63,22 @@ export async function coverageNotes(
         : t('The logs do not show whether {0} ever became available.', formatServerList(unproven)),
     ];
   return [...notes, ...allClearNotes(cluster, span, requestedSpan, counts)];
+}
+
+/** Describes GC logs alone, whose pauses are too short for an incident. */
+async function longestPauseNotes(cluster: Cluster): Promise<string[]> {
+  const longest = isOnlyGcLogs(cluster) ? longestOf(await pausesOfGcOnlyServers(cluster)) : undefined;
+  if (!longest) return [];
+  const { server, from, to } = longest;
+  const moment = formatMoment(from, server.gcLogs[0]?.clock.zone.name ?? 'UTC');
+  return [
+    t(
+      'The longest GC pause of {0} took {1}, from {2}.',
+      serverName(server),
+      formatDuration(to - from),
+      moment,
+    ),
+  ];
 }
 
 /** Names the servers that vanish without an outage. They may hang, or their logs were collected earlier. */

@@ -1,3 +1,5 @@
+import type { Diagnosed, Finding } from '../../diagnosis/rule.ts';
+import { endsProcess, isFaultLogged } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { readEvidence } from '../../facts/evidence.ts';
 import { dataGapOf } from '../../facts/links/traffic/dataGap.ts';
@@ -44,13 +46,19 @@ export async function incidentTraffic(
     main?.link.timeout.waiter &&
     !main.directions.some((way) => isFault(way) || way.sign || way.outcome === 'delivered');
   const trafficGap = isOpen && (await dataGapOf(main));
+  const isFolded = (traffic.length > 0 || trafficGap) && isShownByLine(primary.cause);
   const capturedOn = [...new Set(links.flatMap(({ captured }) => captured))].map(toProtocolName);
   return {
     ...(traffic.length > 0 && { traffic }),
     ...(trafficGap && { trafficGap }),
+    ...(isFolded && { trafficFolded: true }),
     ...(capturedOn.length > 0 && { capturedOn }),
   };
 }
+
+/** Whether a logged line gives the cause, so that the traffic has nothing to decide. */
+const isShownByLine = (cause: Diagnosed<Finding>): boolean =>
+  cause.certainty !== 'possible' && (isFaultLogged(cause) || endsProcess(cause));
 
 async function describe(
   direction: Direction,
@@ -69,6 +77,7 @@ async function describe(
     outcome,
     lostAt: timeout.to,
     words: directionText(direction),
+    ...(direction.text === '' && { inconclusive: true }),
     lines: await readEvidence([directionEvidence(direction)], cluster, control),
     figures: [...figures, ...figure('longestGcPauseMs', 'sender', pause ? lengthOf(pause) : 0, gcLine)],
   };

@@ -29,7 +29,7 @@ import { commandLink } from '../text/markdown.ts';
 import { occurrenceOf } from '../verdict/occurrence.ts';
 import { changesFold } from './changesFold.ts';
 import { filesPage } from './filesPage.ts';
-import { findingPage } from './findingPage.ts';
+import { findingPage, trafficFold } from './findingPage.ts';
 import { askStep, withLinkedSteps } from './linkedSteps.ts';
 import { roleCharts } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
@@ -120,7 +120,7 @@ export async function editorPage(
     page = findingPage(
       findingEntry({ ...finding, unusual }, style),
       isDated ? startText(startOf(finding)) : '',
-      [...strip, ...changes, ...more, ...recordingScriptBlocks([finding])],
+      [...strip, ...trafficFold(finding, style), ...changes, ...more, ...recordingScriptBlocks([finding])],
       isDraft,
     );
   }

@@ -1,4 +1,6 @@
 import { t } from '@vscode/l10n';
+import type { Incident, Problem } from '../../protocol/incidents.ts';
+import { trafficRows } from '../../protocol/traffic.ts';
 import {
   type Entry,
   type OutputBlock,
@@ -6,7 +8,7 @@ import {
   splitAtStory,
   withSentenceAsTitle,
 } from '../render/blocks.ts';
-import { fieldSections } from '../render/incidentBlocks.ts';
+import { fieldSections, locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
 /**
  * Builds the page of one incident, problem or recurrence: its impact, its story, what to do, and `details`.
@@ -30,4 +32,11 @@ export function findingPage(
       ...(isDraft ? [{ text: t('Reading logs…') }] : [...fieldSections(rest), ...details]),
     ],
   };
+}
+
+/** Builds the fold of the traffic that only confirms a logged cause. */
+export function trafficFold(finding: Incident | Problem, style: OutputStyle): OutputBlock[] {
+  const rows = 'trafficFolded' in finding ? trafficRows(finding) : [];
+  const quotes = rows.map((row) => ({ location: locationText(row, style), note: row.words, text: '' }));
+  return quotes.length > 0 ? [{ appendix: t('Traffic'), blocks: [{ quotes }] }] : [];
 }

@@ -4,9 +4,9 @@ import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { type OutputBlock, type Page } from '../render/blocks.ts';
 import { changeBlocks, recurrenceEntry } from '../render/findingBlocks.ts';
 import {
-  answerHeading,
   recordingScriptBlocks,
   omissionBlocks,
+  timeCaption,
   withAssumedMark,
   type OutputStyle,
 } from '../render/incidentBlocks.ts';
@@ -21,11 +21,11 @@ export function summaryPage(
   charts: readonly OutputBlock[] = [],
 ): Page {
   const notes = otherNotes(answer).map((text) => ({ text }));
-  const overview = overviewBlocks(answer, style, charts);
+  const overview = overviewBlocks(answer, { ...style, foldsCounts: true }, charts);
   return {
     title: t('Summary'),
     blocks: [
-      { text: answerHeading(answer, zone, commonPeriod(answer, style)) },
+      { text: timeCaption(answer, zone, commonPeriod(answer, style)) },
       ...omissionBlocks(answer),
       // Without a finding, the notes are the answer.
       ...(answer.summary.length === 0 ? [...notes, ...overview] : [...overview, ...notes]),

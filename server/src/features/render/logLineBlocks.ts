@@ -51,11 +51,13 @@ export function logLineBlocks(findings: Findings, style: OutputStyle): OutputBlo
       opens: { command: commandLink(PAGE_COMMANDS.openLine, row.line) },
     },
   ];
-  return countTable(
+  const table = countTable(
     [t('Log lines'), t('Count'), t('First'), t('Last'), t('Worst'), t('Logged by'), t('Worst or last line')],
     logLines.filter((row) => shown.has(row)).map(cellsOf),
     logLines.filter((row) => !shown.has(row)).map((row) => `${row.label} ${countOf(row)}×`),
   );
+  const isFolded = style.foldsCounts && findings.summary.length > 0;
+  return isFolded ? [{ appendix: t('Log lines'), blocks: table }] : table;
 }
 
 const MAX_UNEXPLAINED = 3;

@@ -4,6 +4,7 @@ import type { Certainty, Incident, IncidentLine, Problem } from '../../protocol/
 import { startOf } from '../../protocol/findingVerdict.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
+import { directionLines } from '../../protocol/traffic.ts';
 import { neededLabelOf } from '../../protocol/unusual.ts';
 
 export type StorySubject = Incident | Problem | SessionDisruption;
@@ -29,8 +30,8 @@ export function storyOf(finding: StorySubject): StoryRow[] {
   if (lines.length === 0) return [];
   const unusualRows = ('unusual' in finding && finding.unusual) || [];
   const actions = ('precededBy' in finding && finding.precededBy) || [];
-  const traffic = ('traffic' in finding && !finding.trafficGap && finding.traffic) || [];
-  const directions = traffic.slice(0, 2).flatMap((direction) => direction.lines);
+  const hasTraffic = 'traffic' in finding && !finding.trafficGap && !finding.trafficFolded;
+  const directions = hasTraffic ? directionLines(finding) : [];
   const timeOf = ({ at, line }: StoryRow): number => at ?? (line.age ? line.instant : Number.MAX_VALUE);
   const rows: StoryRow[] = [
     ...actions.flatMap(({ hosts, lines: [line] }) =>

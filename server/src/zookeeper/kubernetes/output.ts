@@ -1,4 +1,5 @@
 // What is kept of kubectl's output. It has no field for a pod's environment or command, which may hold secrets.
+import { withoutColourCodes } from '../../log/copiedText.ts';
 
 /** An event, or a status of a pod. All texts are untrusted, times are in ms, and lines count from 0. */
 export interface KubernetesEvent {
@@ -64,7 +65,7 @@ export const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 const MAX_MESSAGE_LENGTH = 400;
 
 export const asMessage = (text = ''): string =>
-  text.slice(0, MAX_MESSAGE_LENGTH).replaceAll(/\s+/g, ' ').trim();
+  withoutColourCodes(text).slice(0, MAX_MESSAGE_LENGTH).replaceAll(/\s+/g, ' ').trim();
 
 /** Names are shown without the marks of log text, so they must not be able to hold a sentence. */
 export const asName = (text = ''): string | undefined => /^\w[\w.-]{0,252}$/.exec(text)?.[0];

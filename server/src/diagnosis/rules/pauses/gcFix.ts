@@ -33,6 +33,7 @@ export const stalledThread = ({ title = '' }: ServerPause): string | undefined =
 export async function gcFix(pause: ServerPause, cluster: Cluster): Promise<Advice> {
   const profile = await gcProfileOf(pause, pause.server.gcLogs);
   const { server, title = '' } = pause;
+  if (server.isAnyJvm) return () => anyJvmSteps(pause, profile);
   const [name, servers] = [serverName(server), [server]];
   const { usedMb = 0, capacityMb = Infinity } = profile?.heap ?? {};
   const contents: HeapContents =
@@ -83,6 +84,33 @@ export async function gcFix(pause: ServerPause, cluster: Cluster): Promise<Advic
     if (isRequestedGc(title)) return [stopRequestedGc(name), checkPauses()];
     return changeCollector(deployment, server, title);
   };
+}
+
+/** Advises on a JVM that may run any program, and so says nothing of how to restart it. */
+function anyJvmSteps(pause: ServerPause, profile: GcProfile | undefined): Steps {
+  const { server, title = '' } = pause;
+  const { usedMb = 0, capacityMb = Infinity } = profile?.heap ?? {};
+  const cpuStep = profile && cpuStarvationStep(profile, server);
+  if (profile?.isFull && usedMb >= NEARLY_FULL_SHARE * capacityMb)
+    return [
+      cpuStep,
+      {
+        text: sentences(
+          t('The heap is full: {0} of {1} MB were still in use after the GC.', usedMb, capacityMb),
+          t('While it is full, list its largest classes. That pauses the JVM briefly.'),
+        ),
+        command: 'jmap -histo PID',
+      },
+      t('Unless that shows a leak, raise -Xmx, as far as the host or container has the memory.'),
+      checkPauses(),
+    ];
+  if (cpuStep) return [cpuStep, checkPauses()];
+  if (profile && isTooLongForHeap(profile, pause)) return [smallHeapStep(server), checkPauses()];
+  if (isRequestedGc(title)) return [stopRequestedGc(serverName(server)), checkPauses()];
+  return [
+    t('The collector does not keep up. Try a larger heap (-Xmx), or a collector with shorter pauses.'),
+    checkPauses(),
+  ];
 }
 
 /** Below this ratio of CPU time to real time, a GC got almost no CPU. */

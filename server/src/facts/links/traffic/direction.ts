@@ -37,7 +37,7 @@ export interface Reading {
    * - `sent-by-host`, `forged`: the RST is in its sender's capture, or is missing there
    */
   readonly sign?: 'unanswered' | 'dropped-by-host' | 'only-large' | 'no-reply' | 'sent-by-host' | 'forged';
-  /** The deciding figures: `0 of 11 packets arrived`. */
+  /** The deciding figures: `0 of 11 packets arrived`. Empty if there are only counters that decide nothing. */
   readonly text: string;
   readonly at: LineLocation | undefined;
 }

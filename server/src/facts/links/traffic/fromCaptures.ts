@@ -279,7 +279,7 @@ function undecided({ flow: { packets }, counted, span }: Way): Reading {
   const { length } = packets.filter(isIn(span));
   return {
     outcome: 'unknown',
-    text: length > 1 && counted.length === length ? countText(counted) : t('packets captured: {0}', length),
+    text: length > 1 && counted.length === length ? countText(counted) : '',
     at: packets.findLast(({ at }) => at <= span.to),
   };
 }

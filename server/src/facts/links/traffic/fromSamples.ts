@@ -90,8 +90,9 @@ function unread({ sender, receiver: { backlog, samples }, timeout }: Way): Readi
     : { outcome: 'unread', text: t('zero window for {0}', duration), at: last.fields.Timer };
 }
 
-const rttText = ({ lowestRtt, slowest }: SocketFlow): string =>
-  t('Rtt rose from {0} to {1} ms', Math.round(lowestRtt), Math.round(valueOf(slowest, 'Rtt')));
+/** The samples may begin after the rise, so the lowest of them is not stated as the usual Rtt. */
+const rttText = ({ slowest }: SocketFlow): string =>
+  t('Rtt rose to {0} ms', Math.round(valueOf(slowest, 'Rtt')));
 
 /** Late or lost ACKs raise Rtt too, so the other direction must have worked. */
 function late(way: Way): Reading | undefined {
@@ -176,7 +177,7 @@ function lost(way: Way): Reading | undefined {
     isBlocked
     ? {
         outcome: 'lost',
-        text: t('SegsOut rose by {0}, SegsIn by {1}', sent, arrived),
+        text: arrived === 0 ? t('no packet arrived') : t('at most half of the packets arrived'),
         at: last?.fields.SegsIn,
       }
     : undefined;
@@ -192,7 +193,7 @@ function arrivedMeanwhile(way: Way): Reading | undefined {
   return Math.min(sent, arrived) >= 2 && haveAllArrived && !lacksData(way) && !lacksAck(reversed(way))
     ? {
         outcome: 'delivered',
-        text: t('SegsOut rose by {0}, SegsIn by {1}', sent, arrived),
+        text: t('packets kept arriving'),
         at: last?.fields.SegsIn,
       }
     : undefined;
@@ -258,15 +259,7 @@ function undecided({ sender, receiver, timeout }: Way): Reading {
   const [{ samples }, field] = sender.samples.some(isIn(timeout))
     ? [sender, 'SegsOut' as const]
     : [receiver, 'SegsIn' as const];
-  const last = lastOf(samples, timeout);
-  return {
-    outcome: 'unknown',
-    text:
-      valueOf(last, field) > 0
-        ? t('{0} rose by {1}', field, riseOf(samples, field, timeout))
-        : t('not measured'),
-    at: last?.fields[field],
-  };
+  return { outcome: 'unknown', text: '', at: lastOf(samples, timeout)?.fields[field] };
 }
 
 /** Gives a field at the end of a span, and before it. */

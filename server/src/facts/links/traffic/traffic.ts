@@ -140,15 +140,11 @@ const OUTCOME_WORDS: Readonly<Record<TrafficOutcome, (figures: string) => string
   unread: (figures) => t('unread, {0}', figures),
   reset: (figures) => t('reset, {0}', figures),
   delivered: (figures) => t('delivered, {0}', figures),
-  unknown: (figures) => t('unknown, {0}', figures),
+  unknown: (figures) => figures || t('the data does not show what happened'),
 };
 
-export const directionText = ({ from, to, outcome, sign, text }: Direction): string =>
-  t(
-    '{0}: {1}',
-    `${serverName(from)} → ${serverName(to)}`,
-    outcome === 'unknown' && sign ? text : OUTCOME_WORDS[outcome](text),
-  );
+export const directionText = ({ from, to, outcome, text }: Direction): string =>
+  t('{0}: {1}', `${serverName(from)} → ${serverName(to)}`, OUTCOME_WORDS[outcome](text));
 
 export const directionEvidence = (direction: Direction): Evidence | undefined =>
   asEvidence(direction.at, directionText(direction));
