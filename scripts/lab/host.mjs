@@ -77,10 +77,15 @@ export class Host {
   /**
    * Limits the traffic to the host.
    * @param {string} rate such as `1mbit`
+   * @param {string} [latency] how long a packet may wait before it is dropped
    */
-  throttle(rate) {
-    const args = `qdisc add dev ${this.#link} root tbf rate ${rate} burst 16kb latency 200ms`;
+  throttle(rate, latency = '200ms') {
+    const args = `qdisc add dev ${this.#link} root tbf rate ${rate} burst 16kb latency ${latency}`;
     execFileSync('tc', args.split(' '), { env: { PATH } });
+  }
+
+  unthrottle() {
+    execFileSync('tc', ['qdisc', 'delete', 'dev', this.#link, 'root'], { env: { PATH } });
   }
 
   /**

@@ -6,8 +6,10 @@ import { CLIENT_ADDRESS } from '../host.mjs';
 import { LOGS } from '../server.mjs';
 import { sleep, waitUntil } from '../wait.mjs';
 import { Workload } from '../workload.mjs';
+import { captureChecks } from './captureChecks.mjs';
+import { fileChecks } from './fileChecks.mjs';
 
-export const PACKAGES = ['openssh-server', 'sudo', 'iptables', 'rsyslog'];
+export const PACKAGES = ['openssh-server', 'sudo', 'iptables', 'rsyslog', 'tcpdump'];
 
 /** Repeats the server's own lines in a file of 2 GB. */
 const writeLargeLog = (server) =>
@@ -58,6 +60,9 @@ export const checks = {
     return `passed, ${cause.id}`;
   },
 
+  ...captureChecks,
+  ...fileChecks,
+
   async 'no-sudo'(operator, ensemble) {
     await ensemble.server(1).runOrThrow(`chmod 700 ${LOGS}`);
     for (const line of ['log-lens collect zk1 zk2 zk3 --output no-sudo', 'log-lens incidents no-sudo']) {
@@ -91,6 +96,20 @@ export const checks = {
     );
   },
 
+  async 'jump-host'(operator) {
+    // `script` gives ssh a terminal. The first user takes longer than any of ssh's timeouts that we could set.
+    const typing = (keys, folder) =>
+      `{ ${keys}; sleep 5; } | script -qec 'log-lens collect behind-gate --output ${folder}' /dev/null`;
+    const out = await operator.output(typing('sleep 50; echo tulip', 'jump'));
+    assert.match(out, /password:[^]*Collected 1 of 1/);
+    assert.match(out, /behind-gate: Authorised use only/);
+    const refused = await operator.output(
+      typing('for _ in 1 2 3; do sleep 4; echo rose; done', 'refused'),
+      2,
+    );
+    assert.match(refused, /Missing[^]*behind-gate: gate@\S+ Permission denied/);
+  },
+
   async 'dropped-packets'(operator, ensemble) {
     await ensemble.server(1).runOrThrow(`/run/iptables -A INPUT -s ${CLIENT_ADDRESS} -j DROP`);
     const out = await operator.output('timeout 100 log-lens collect zk1 zk2 --sudo --output dropped', 1);
@@ -113,7 +132,12 @@ export const checks = {
       '/srv/a b/login.conf',
       'Server {\n  a.DigestLoginModule required\n  user_app="tulip";\n};\n',
     );
-    const paths = `--add '/srv/a b' --add "/srv/it's \\$(id);.log" --add=-absent --add /srv/zookeeper/data`;
+    const paths = [
+      ...['', '/plain', '/app.properties', '/site.xml', '/login.conf'].map(
+        (name) => `--add '/srv/a b${name}'`,
+      ),
+      `--add "/srv/it's \\$(id);.log" --add=-absent --add /srv/zookeeper/data`,
+    ].join(' ');
     const out = await operator.output(`log-lens collect zk1 --sudo ${paths} --output added`);
     assert.match(out, /found at \/home\/ops\/-absent/);
     const members = await operator.output('tar --quoting-style=literal -tzf added/zk1.tar.gz');

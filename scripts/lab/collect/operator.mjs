@@ -27,6 +27,8 @@ export class Operator {
     const config = [
       ...hosts.map(({ name, address }) => `Host ${name}\nHostName ${address}`),
       `Host stranger\nHostName ${hosts[0].address}\nHostKeyAlias stranger`,
+      `Host behind-gate\nHostName ${hosts[0].address}\nProxyJump gate`,
+      `Host gate\nHostName ${hosts[1].address}\nUser gate\nPubkeyAuthentication no\nBatchMode no`,
       `Host *\nUser ops\nIdentityFile ${at('user-key')}\nIdentityAgent none\nBatchMode yes`,
       `UserKnownHostsFile ${at('known')}\nGlobalKnownHostsFile none\n`,
     ];

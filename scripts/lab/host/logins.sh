@@ -1,5 +1,5 @@
 #!/bin/bash
-# Gives a host sshd, sudo, rsyslog and iptables. Usage: logins.sh UNPACKED_PACKAGES. The keys are in /srv.
+# Gives a host sshd, sudo, rsyslog, iptables and tcpdump. Usage: logins.sh UNPACKED_PACKAGES. The keys are in /srv.
 set -eu
 mount -t overlay lab -o "lowerdir=$1/usr:/usr" /usr
 mkdir /srv/etc /srv/etc-work
@@ -19,6 +19,8 @@ for user in ops chatty needs-password needs-tty; do
   echo "$user:*:$id:$id::/home/$user:/bin/bash" >>/etc/passwd
   install -d -o $id "/home/$user"
 done
+# The user of the jump host has a password.
+echo "gate:$(perl -e 'print crypt("tulip", q($6$lab))'):1100:1100::/:/bin/bash" >>/etc/passwd
 echo 'echo Welcome; trap "echo Goodbye" EXIT' >/home/chatty/.bashrc
 printf '%s required pam_permit.so\n' auth account session >/etc/pam.d/other
 cat >/etc/sudoers <<END

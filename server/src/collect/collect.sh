@@ -4,8 +4,8 @@
 #   sudo sh log-lens-collect.sh [--since 2d] [--add PATH]... [--data] > HOST.tar.gz
 #
 # It writes no file, and never runs what it finds. Its only connections send "srvr" and "mntr" to this
-# host's ZooKeeper. It leaves out keys, keytabs, JAAS files and environments, and znodes without --data.
-# Passwords are masked in configuration, JVM arguments and crash reports. LOGS ARE NOT MASKED.
+# host's ZooKeeper. From a folder it takes only what is named like evidence, and znodes only with --data.
+# It masks passwords in ZooKeeper's configuration and JVM arguments. LOGS AND ADDED FILES MAY HOLD SECRETS.
 # The last member, collected.txt, lists what is missing. Without it, the archive is incomplete.
 # To review it, begin with "main" at the end. Every file passes through "add_file" in part 2.
 
@@ -15,18 +15,23 @@ NL='
 '
 IFS=$NL # Lists have one item on each line, so paths may contain spaces.
 MAX_BYTES=4294967296 MAX_NOTES=200
+MAX_CAPTURE_BYTES=1073741824 MAX_PACKET_BYTES=256 # Longer packets hold znodes.
 SERVER_CLASS='org\.apache\.[a-z.]*\.(QuorumPeerMain|ZooKeeperServerMain|HQuorumPeer)'
 
 fail() { printf 'log-lens-collect: %s\n' "$1" >&2; exit 2; }
 has() { command -v "$1" >/dev/null; }
+matches() { printf '%s\n' "$1" | grep -qE "$2"; }
+expand() (set +f && for wildcard; do for match in $wildcard; do [ -f "$match" ] && printf '%s\n' "$match"; done; done)
 list() { find -H "$@" | sort; }
 list_recent() { list "$@" -mmin "-$minutes"; }
+find_processes() { expand '/proc/[0-9]*/cmdline' | xargs grep -lE "$1" | cut -d/ -f3; }
 inode() { stat -Lc %d:%i "$1"; }
 absolute() { case $1 in /*) printf '%s\n' "$1" ;; ?*) printf '%s\n' "${cwd%/}/$1" ;; esac }
 briefly() { if timeout 5 true; then timeout 5 "$@"; else "$@"; fi; }
 
-# Succeeds once for each text.
-is_new() { case $seen in *"$NL$1$NL"*) false ;; *) seen=$seen$1$NL ;; esac }
+# is_new succeeds once for each text.
+was_seen() { case $seen in *"$NL$1$NL"*) ;; *) false ;; esac }
+is_new() { ! was_seen "$1" && seen=$seen$1$NL; }
 
 # KEY VALUE, and KIND [SUBJECT]. They note what was found and what is missing, for collected.txt.
 fact() { is_new "fact $*" && facts="$facts$1: $2$NL"; }
@@ -87,6 +92,22 @@ write_text() { [ -z "$2" ] || write_member "$1" $((${#2} + 1)) "${3:-$now}" prin
 
 # ---- 2. What may leave the host
 
+# A file that nobody named must have one of these names. Each may end in a number or a date, and be compressed.
+ENDING='([._-]?[0-9][0-9T._:-]*)?(\.(current|old|txt))?(\.(gz|bz2|xz|zst|zip))?$'
+LOG_NAME="([./_-]log|\.(out|err|INFO|WARNING|ERROR)|/(stdout|stderr|syslog|messages))$ENDING"
+ROTATION_NAME="$LOG_NAME|[0-9]$ENDING"
+DUMP_NAME="((jstack|[tT]hread[._-]?[dD]ump|/threads|/javacore)[^./]*|\.tdump)$ENDING"
+BINARY_NAME="(\.(pcap|pcapng|cap)|/tcpmon-dataf)$ENDING"
+
+# PATTERN PATH. Judges a link by its target. Kafka and RocksDB name their data like logs, but it is not text.
+looks_like() {
+  [ -f "$2" ] && matches "$(readlink -f "$2")" "$1" || return
+  matches "$2" "$BINARY_NAME|/version-2/|\.(gz|bz2|xz|zst|zip)$" || ! is_binary "$2"
+}
+
+# Zeros alone do not count, because truncating an open log leaves them.
+is_binary() { od -An -N16 -tx1 "$1" | grep '[1-9a-f]' | grep -q ' 0[0-8]'; }
+
 has_secret_name() {
   case ${1##*/} in
     *.jks | *.jceks | *.p12 | *.pfx | *.pem | *.key | *_key | id_* | *[kK]ey[sS]tore* | *[tT]rust[sS]tore*) ;;
@@ -124,7 +145,7 @@ add_file() {
     return 1
   fi
   case ${1##*/}/${target##*/}/ in
-    *hs_err* | *.cfg[./]* | *.conf/* | *.properties[./]* | *.xml/* | *.yml/* | *.yaml/*)
+    *hs_err* | *.cfg[./]* | *.conf/* | *.properties[./]* | *.xml/* | *.yml/* | *.yaml/* | *.conf[.-][0-9]* | *.*ml[.-][0-9]*)
       write_text "$target" "$(mask <"$1")" "$(stat -Lc %Y "$1")" ;;
     *) copy_input "$target" <"$1" || gap failed "$target" ;;
   esac
@@ -142,48 +163,95 @@ copy_input() {
 
 add_each() { for each in $1; do add_file "$each"; done; }
 
-# Adds a log of any age, and its recent rotations: a.log.1, a-20240131, a-1.log.gz, or gc-7.log for gc-%p.log.
+# PATTERN PATHS
+add_matching() { for each in $2; do looks_like "$1" "$each" && add_file "$each"; done; }
+
+# Adds a log of any age, and its recent rotations: a.log.1, a-20240131, old/a-1.log.gz, or gc-7.log for gc-%p.log.
 add_log() {
   [ -n "$1" ] && can_read "${1%/*}/" || return
   add_file "$1"
   stem=$(printf '%s\n' "${1##*/}" | sed 's/\.log.*//; s/[._-]*%.*//')
-  add_each "$(list_recent "${1%/*}/" -maxdepth 1 \( -name "$stem.log[._-]*" -o -name "${1##*/}[._-][0-9]*" \
-    -o -name "${stem}[._-][0-9]*.log*" -o -name "${stem}[._-]pid[0-9]*" \))"
-}
-
-# Adds the server's last logs at any age, and other recent logs unless the whole host shares the folder.
-add_log_folder() {
-  [ -n "$1" ] && can_read "$1" && folder=$(readlink -f "$1") || return
-  add_each "$(list "$folder" -maxdepth 1 | grep -E '/((zookeeper(-[a-z-][^/]*)?|gc)\.(log|out)|gc[^/]*\.current)$')"
-  for log in $(list_recent "$folder" -maxdepth 1 \( -name '*.log*' -o -name '*.out*' \)); do
-    case $folder:${log##*/} in
-      *:*zoo* | *:zk* | *:gc* | *:hs_err*) add_file "$log" ;;
-      /:* | /tmp:* | /var/log:*) ;;
-      *) add_file "$log" ;;
-    esac
+  for place in "${1%/*}/" $(list "${1%/*}/" -maxdepth 1 -type d \( -name 'archive*' -o -name old \)); do
+    add_matching "$ROTATION_NAME" "$(list_recent "$place" -maxdepth 1 \( -name "$stem.log[._-]*" -o -name "${1##*/}[0-9]*" \
+      -o -name "${1##*/}[._-][0-9]*" -o -name "${stem}[._-][0-9]*.log*" -o -name "${stem}[._-]pid[0-9]*" \))"
   done
 }
 
-# PID. Adds the logs that a process has open for writing.
+# Adds the server's last logs at any age, and its recent ones. Other logs count only in a folder such as zookeeper/logs.
+add_log_folder() {
+  [ -n "$1" ] && can_read "$1" && folder=$(readlink -f "$1") || return
+  add_matching "$LOG_NAME" "$(list "$folder" -maxdepth 1 | grep -E '/((zookeeper(-[a-z-][^/]*)?|gc)\.(log|out)|gc[^/]*\.current)$')"
+  owner='([^/]*(zookeeper|kafka)[^/]*|zk[0-9._-]*)'
+  for log in $(list_recent "$folder" -maxdepth 1 ! -type d | grep -E "$LOG_NAME"); do
+    if matches "$log" "/($owner/logs?|logs?/$owner)/[^/]*$|(zookeeper|/(zoo|zk|gc)[0-9._-]|/hs_err)[^/]*$"; then
+      add_matching "$LOG_NAME" "$log"
+    elif ! was_seen "$(inode "$log")"; then
+      gap shared-folder "$folder"
+    fi
+  done
+}
+
+# PID. Adds the logs that a process has open for writing. One that it also reads must be named like a log.
 add_open_logs() {
-  for descriptor in $(list "/proc/$1/fd" -type l -perm 300); do
+  open_folders=''
+  for descriptor in $(list "/proc/$1/fd" -type l -perm -200); do
     [ -f "$descriptor" ] || continue
     opened=$(readlink "$descriptor")
-    case ${descriptor##*/}:$opened in
-      */version-2/* | */[0-9][0-9][0-9][0-9][0-9]*.log*) continue ;; # The data of ZooKeeper, Kafka or RocksDB
-      [12]:* | *.log* | *.out* | */log/* | */logs/*) ;;
-      *) continue ;;
+    case $(stat -c %a "$descriptor"):${descriptor##*/}:$opened in
+      */version-2/* | */0[0-9][0-9][0-9][0-9]*.log*) continue ;; # The data of ZooKeeper, Kafka or RocksDB
+      300:[12]:* | 300:*.log* | 300:*.out* | 300:*/log/* | 300:*/logs/*) ;;
+      *) matches "${opened% (deleted)}" "$LOG_NAME" || continue ;;
     esac
+    is_binary "$descriptor" && continue
     if [ "$(inode "$descriptor")" = "$(inode "$opened")" ]; then
       add_log "$opened"
+      open_folders=$open_folders${opened%/*}$NL
     else # It was deleted, or is in a container.
       add_file "$descriptor" "/open-$1${opened% (deleted)}"
     fi
   done
 }
 
+# FILE. Prints where a configuration of log4j or logback puts rotations, as wildcards. An unknown variable becomes *.
+rotation_wildcards() {
+  printf '%s\n' "$arguments" | awk '
+    /^[ \t]*#/ { next }
+    { sub(/[ \t\r]+$/, "") }
+    sub(/.*[fF]ile([nN]ame)?Pattern(" value)?[ =">]*/, "") { sub(/["<].*/, ""); if ($0 != "") patterns[$0] = 1; next }
+    { sub(/^-D|^property\.|^.*<([pP]roperty|variable) name="/, ""); name = $0; sub(/[ ="].*/, "", name) }
+    { sub(/^[^ ="]*(" *value)?[ =">]*/, ""); sub(/["<].*/, ""); values[name] = $0 }
+    END {
+      for (path in patterns) {
+        gsub(/[$]+[{]date:[^}]*[}]/, "%d", path)
+        for (step = 0; step < 20 && match(path, /[$][{][^${}]*[}]/); step++) {
+          name = substr(path, RSTART + 2, RLENGTH - 3)
+          sub(/^sys:/, "", name)
+          value = split(name, parts, ":-") > 1 ? parts[2] : "*"
+          if (parts[1] in values && !index(values[parts[1]], "{" name "}")) value = values[parts[1]]
+          path = substr(path, 1, RSTART - 1) value substr(path, RSTART + RLENGTH)
+        }
+        while (sub(/%d[{][^}\/]*\//, "%d/%d{", path)) continue
+        gsub(/%[0-9]*[di]([{][^}]*[}])?/, "[0-9]*", path)
+        print path
+      }
+    }' "$1" -
+}
+
+# FILE. An unknown first folder is taken for that of the open logs. An unknown name could be that of any program.
+add_rotations() {
+  [ -f "$1" ] && for rotation in $(rotation_wildcards "$1"); do
+    case $rotation in
+      \*/\** | \*[!/]*) continue ;; # Beside the log, where add_log looks
+      */\**) gap rotations "$(readlink -f "$1")" && continue ;;
+      \*/*) wildcards=$(for open in $open_folders; do printf '%s\n' "$open${rotation#?}"; done) ;;
+      *) wildcards=$(absolute "$rotation") ;;
+    esac
+    for rotated in $(expand "$wildcards"); do add_matching "$ROTATION_NAME" "$(list_recent "$rotated")"; done
+  done
+}
+
 add_crash_reports() {
-  add_each "$(list_recent "$1" -maxdepth 1 \( -name 'hs_err*' -o -name zookeeper.out \))"
+  add_matching "$LOG_NAME" "$(list_recent "$1" -maxdepth 1 \( -name 'hs_err*' -o -name zookeeper.out \))"
 }
 
 # ---- 4. ZooKeeper
@@ -196,6 +264,7 @@ add_logging() {
   add_file "$1" || return
   named=$(sed -nr 's|^[^#]*(\.[fF]ile(Name)? *= *)(/[^$]*)$|\3|p; s|.*<[fF]ile>(/[^$<]*)<.*|\1|p' "$1")
   for named_log in $named; do add_log "$named_log"; done
+  add_rotations "$1"
   add_log_folder "$(sed -nr 's,^[^#]*zookeeper\.log\.dir( *= *|" *value=")(/[^"]*).*,\2,p' "$1" | tail -n 1)"
 }
 
@@ -221,6 +290,7 @@ add_config() {
   case $endpoint in *:*) address=${address:-${endpoint%:*}} ;; esac
   case $address in '' | 0.0.0.0 | :: | '[::]') address=127.0.0.1 ;; esac
   client_ports="$client_ports $port $(setting secureClientPort "$1")"
+  quorum_ports=$quorum_ports$(sed -nr 's/^ *server\.[0-9]+ *[=:][^;]*:([0-9]+):([0-9]+).*/|\1|\2/p' "${dynamic:-$1}" | tr -d '\n')
 }
 
 # Adds what one word of a command line, a unit or a start script's settings points to.
@@ -263,8 +333,7 @@ ask_server() {
 }
 
 add_running_servers() {
-  candidates=$(set +f && printf '%s\n' /proc/[0-9]*/cmdline | xargs grep -l -e QuorumPeer -e ZooKeeperServerMain | cut -d/ -f3)
-  for pid in $candidates; do
+  for pid in $(find_processes 'QuorumPeer|ZooKeeperServerMain'); do
     arguments=$(tr '\000' '\n' <"/proc/$pid/cmdline")
     case ${arguments%%"$NL"*} in *java) ;; *) continue ;; esac
     printf '%s\n' "$arguments" | grep -qxE "$SERVER_CLASS" || continue
@@ -304,7 +373,7 @@ add_installed_servers() {
   add_log_folder /var/log/zookeeper
 }
 
-# ---- 5. Clients and the host
+# ---- 5. Clients, captures and the host
 
 # Prints the processes that are connected to a client port, or have ZooKeeper's jar open.
 find_clients() {
@@ -314,6 +383,55 @@ find_clients() {
       $1 ~ /^[0-9]+:$/ && (substr($3, length($3) - 3) in is_client_port) { sockets["socket:[" $10 "]"] = 1 }
       /^\/proc\// { split($0, path, "/") }
       ($NF in sockets) || /\/zookeeper(-[0-9].*)?\.jar( \(deleted\))?$/ { print path[3] }' | sort -u
+}
+
+add_clients() {
+  for client in $(find_clients); do
+    add_open_logs "$client"
+    cwd=/proc/$client/cwd arguments=$(tr '\000' '\n' <"/proc/$client/cmdline")
+    for logging in $(printf '%s\n' "$arguments" | sed -nr 's/^-[D-]log(4j2?|back|ging)\.config[a-zA-Z]*=(file:)?//p'); do
+      add_rotations "$(absolute "$logging")"
+    done
+  done
+}
+
+# Prints the files of each tcpdump whose filter names a quorum or election port, and of those that Log Lens advises.
+find_captures() {
+  for pid in $(find_processes tcpdump); do
+    arguments=$(tr '\000' '\n' <"/proc/$pid/cmdline") cwd=/proc/$pid/cwd
+    filter=$(printf '%s' "$arguments" | tr '\n' ' ' | sed -r 's/(not|!) *(\([^)]*\)|((tcp|src|dst) +)*port +[0-9]+)//g')
+    matches "$filter" "^([^ ]*/)?tcpdump .*port(range)? ([0-9or (|]*[ (|-])?($quorum_ports)([^0-9]|$)" || continue
+    output=$(printf '%s\n' "$arguments" | sed -nr '/^-[nNpUv]*w$/ { n; p; }; s/^-[nNpUv]*w(.)/\1/p')
+    [ "$output" != - ] || output=$(readlink "/proc/$pid/fd/1")
+    output=$(absolute "$output" | sed 's/%./[0-9A-Z]*/g')
+    [ -z "$output" ] || expand "$output" "${output}[0-9]*" "$output.[bgxz][sz]*"
+  done
+  expand '/var/tmp/zookeeper.pcap[0-9]' '/var/tmp/zookeeper-??????/quorum.pcap[0-9]'
+}
+
+# FILE. Prints how many bytes of each packet a capture keeps, or nothing if the file is no capture.
+packet_bytes() {
+  case $1 in *.gz) gzip -dc ;; *.bz2) bzip2 -dc ;; *.xz) xz -dc ;; *.zst) zstd -dc ;; *) cat ;; esac <"$1" |
+    od -An -v -N20 -tu4 | xargs | awk '$1 == 2712847316 || $1 == 2712812621 { print $5 }'
+}
+
+# Adds the recent captures of the quorum, newest first.
+add_captures() {
+  total=0
+  recent=$(for found in $(find_captures); do list_recent "$found" -size +0; done)
+  for capture in $(for found in $recent; do stat -Lc '%Y %n' "$found"; done | sort -rn); do
+    capture=$(readlink -f "${capture#* }")
+    if ! can_read "$capture" || was_seen "$(inode "$capture")" || ! is_new "$capture"; then continue; fi
+    kept=$(packet_bytes "$capture")
+    if [ -z "$kept" ]; then
+      gap capture-unknown "$capture"
+    elif [ "$kept" -gt $MAX_PACKET_BYTES ] && ! $wants_data; then
+      gap capture-data "$capture"
+    else
+      total=$((total + $(stat -Lc %s "$capture")))
+      if [ $total -le $MAX_CAPTURE_BYTES ]; then add_file "$capture"; else gap capture-size "$capture"; fi
+    fi
+  done
 }
 
 # The journal is read twice, first for its size. systemd 219 has no short-iso-precise.
@@ -334,14 +452,26 @@ add_host_logs() {
   can_read /var/lib/tcpmon/db && add_each "$(list_recent /var/lib/tcpmon/db -name 'tcpmon-dataf-*')"
 }
 
+# Adds what is named like a log, a thread dump, a capture or tcpmon's data, and counts the other files.
+add_folder() {
+  evidence="$LOG_NAME|$DUMP_NAME|$BINARY_NAME"
+  $wants_data && evidence="$evidence|/version-2/"
+  files=$(list_recent "$1" ! -type d)
+  [ -n "$files" ] || { gap not-found "$1"; return; }
+  others=$(printf '%s\n' "$files" | grep -cvE "$evidence")
+  for file in $(printf '%s\n' "$files" | grep -E "$evidence"); do
+    if looks_like "$evidence" "$file"; then add_file "$file"; else others=$((others + 1)); fi
+  done
+  [ "$others" = 0 ] || gap other-files "$1 ($others)"
+}
+
 add_requested() {
   cwd=$PWD
   for path in $requested; do
     case $path in \~/*) path=${path#??} ;; esac # ssh starts in the home folder.
     path=$(absolute "$path")
     for folder in "$path" $(list "$path" -type d); do can_read "$folder"; done
-    if [ -f "$path" ]; then files=$path; else files=$(list_recent "$path" ! -type d); fi
-    if [ -n "$files" ]; then add_each "$files"; else gap not-found "$path"; fi
+    if [ -f "$path" ]; then add_log "$path"; else add_folder "$path"; fi
   done
 }
 
@@ -356,17 +486,19 @@ describe_host() {
 
 write_archive() {
   host=$(uname -n) now=$(date +%s) seen=$NL facts='' gaps='' logs=0 is_server_done=false
-  config_folder='' homes='' client_ports='2181 2281' lacks_server_log=false
+  config_folder='' homes='' client_ports='2181 2281' quorum_ports='2888|3888' lacks_server_log=false
+  arguments='' open_folders=''
   [ "$(id -u)" = 0 ] || gap not-root
   add_running_servers
   [ -n "$config_folder" ] || add_installed_servers
   if [ -n "$config_folder" ] && [ "$logs" = 0 ]; then lacks_server_log=true; fi
   case $gaps in *unreadable*) ;; *) $lacks_server_log && gap no-server-log ;; esac
   is_server_done=true
-  for client in $(find_clients); do add_open_logs "$client"; done
+  add_clients
   add_requested
   [ -n "$config_folder" ] || [ "$logs" -gt 0 ] || gap no-program
   add_host_logs
+  add_captures
   write_text collected.txt "$(describe_host)"
   head -c 1024 /dev/zero
   printf %s "$gaps" >&3
@@ -391,7 +523,7 @@ main() {
   esac
   [ ! -t 1 ] || fail 'redirect the output to a file: > HOST.tar.gz'
   [ -d /proc/self/fd ] || fail 'this host does not run Linux'
-  for tool in awk find grep gzip sed stat tee xargs; do has $tool || fail "$tool is missing"; done
+  for tool in awk find grep gzip od sed stat tee xargs; do has $tool || fail "$tool is missing"; done
   { renice -n 19 -p $$; ionice -c 2 -n 7 -p $$; } >/dev/null 2>&1
   write_archive 3>&2 2>/dev/null | gzip -1
 }

@@ -47,12 +47,15 @@ function collectionsAmong(files: readonly Unusable[]): Collection[] {
   });
 }
 
+/** The gaps that `collect` lists, but that leave out nothing known to be evidence. */
+const NO_EVIDENCE = new Set<Gap['kind']>(['secret', 'no-answer', 'shared-folder', 'other-files']);
+
 /** Names the logs that could not be collected, and how to get them. */
 export function gapNotes(files: readonly Unusable[], logs: readonly LogFile[]): string[] {
   const lacksLog = ({ kind, subject }: Gap, folder: string): boolean =>
     kind === 'no-server-log'
       ? !logs.some(({ collection, dialect }) => dialect.catalogue && collection?.folder === folder)
-      : kind !== 'secret' && kind !== 'no-answer' && !subject.includes('-events.json');
+      : !NO_EVIDENCE.has(kind) && !subject.includes('-events.json');
   return describeGaps(
     collectionsAmong(files).map(({ host, folder, gaps }) => ({
       name: host ?? basename(folder),

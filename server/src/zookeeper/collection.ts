@@ -7,6 +7,12 @@ export const MANIFEST_TITLE = 'log-lens collect 1';
 export const MAX_MANIFEST_BYTES = 1 << 20;
 const MAX_NAMED = 3;
 
+/** A path comes from a host, so it goes into a flag only if no shell can read more into it. */
+function addFlag(path: string): string {
+  if (/^\/[\w./@:+-]*$/.test(path)) return `--add ${path}`;
+  return /^\/[\p{L}\p{N} ./@:+_-]*$/u.test(path) ? `--add '${path}'` : '--add PATH';
+}
+
 /** Says what each kind of gap lacks, and how to get it. `collect/collect.sh` writes the same keys. */
 const GAP_TEXTS = {
   'not-root': () => t("Other users' logs may be missing. Collect again with --sudo."),
@@ -18,13 +24,35 @@ const GAP_TEXTS = {
   container: () => t('ZooKeeper runs in a container. Add its output with docker logs, or use --namespace.'),
   'not-found': (paths) => t('No recent file was found at {0}. Check the path and --since.', paths),
   'only-end': (paths) => t('Only the last 4 GiB of {0} were collected.', paths),
+  'capture-data': (paths) =>
+    t('Left out {0}, because whole packets hold znodes. To take them, collect again with --data.', paths),
+  'capture-size': (paths, first) =>
+    t(
+      'Left out {0}, beyond the newest 1 GiB of captures. Name each that you need: {1}',
+      paths,
+      addFlag(first),
+    ),
+  'capture-unknown': (paths, first) =>
+    t('Left out {0}, whose packets may hold znodes. Name each that you need: {1}', paths, addFlag(first)),
+  rotations: (paths) =>
+    t(
+      'Rotated logs may be missing, because {0} names them by a variable. Name their folder with --add FOLDER.',
+      paths,
+    ),
+  'shared-folder': (folders, first) =>
+    t("Only the server's own logs were taken from {0}. To take the other logs: {1}", folders, addFlag(first)),
+  'other-files': (folders) =>
+    t(
+      'A folder gives only logs, thread dumps, captures and tcpmon data. To take one of the other files in {0}, name it with --add FILE.',
+      folders,
+    ),
   failed: (names) => t('Reading failed for {0}. Collect again.', names),
   forbidden: (names) => t('The cluster denied access to {0}. Use a --context that may read that.', names),
   gone: (names) => t('The cluster no longer has {0}. Only a log platform may have a copy.', names),
   'no-answer': (addresses) => t('The server at {0} did not answer srvr.', addresses),
   secret: (paths) => t('Left out {0}, which may hold secrets.', paths),
   more: (count) => t('{0} more gaps are not listed.', count),
-} as const satisfies Record<string, (subjects: string) => string>;
+} as const satisfies Record<string, (subjects: string, first: string) => string>;
 
 /** Something that was not collected. */
 export interface Gap {
@@ -93,7 +121,7 @@ export function describeGaps(
     for (const { name, gaps } of hosts) {
       const subjects = gaps.filter((gap) => gap.kind === kind).map(({ subject }) => subject);
       if (subjects.length === 0) continue;
-      const text = describe(firstOf(subjects));
+      const text = describe(firstOf(subjects), subjects[0] ?? '');
       namesByText.set(text, [...(namesByText.get(text) ?? []), name]);
     }
   return [...namesByText].map(([text, names]) => t('{0}: {1}', firstOf(names), text));

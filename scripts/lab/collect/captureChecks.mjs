@@ -1,0 +1,98 @@
+// What `log-lens collect` must do with the captures of a real tcpdump.
+import assert from 'node:assert/strict';
+import { createSocket } from 'node:dgram';
+import { sleep } from '../wait.mjs';
+import { Workload } from '../workload.mjs';
+
+/** An operator's hourly, compressed captures of the quorum. */
+const TCPDUMP =
+  "tcpdump -i port-storage -s 96 'tcp port 2888 or tcp port 3888' -z gzip -W 10 -G 3600 -C 500 -w 'tcpdump-trace-%y%m%d-%H%M%S.pcap' -Z root";
+
+/** Starts a command in /srv/home, and returns a function that stops it. */
+async function startOn(server, command) {
+  const pid = await server.runOrThrow(`${command} &>/dev/null & echo $!`);
+  return () => server.run(`kill ${pid}`);
+}
+
+/** Sends 1.5 Mbit/s into a link of 1 Mbit/s with a long queue, until the leader gives up on that follower. */
+async function delayPacketsTo(follower, leader) {
+  const goodbyes = leader.log().split('GOODBYE').length;
+  const socket = createSocket('udp4');
+  const startedAt = Date.now();
+  let sentBytes = 0;
+  follower.throttle('1mbit', '60s');
+  const filler = setInterval(() => {
+    for (; sentBytes < (Date.now() - startedAt) * 187.5; sentBytes += 1_000)
+      socket.send(Buffer.alloc(1_000), 9, follower.address);
+  }, 20);
+  try {
+    await leader.waitForLog('GOODBYE', goodbyes);
+  } finally {
+    clearInterval(filler);
+    socket.close();
+  }
+  await sleep(20_000);
+  follower.unthrottle();
+}
+
+/** @type {typeof import('./checks.mjs').checks} */
+export const captureChecks = {
+  async 'late-link'(operator, ensemble) {
+    const leader = await ensemble.leader();
+    const follower = ensemble.servers.findLast((server) => server !== leader);
+    const stops = [];
+    for (const server of ensemble.servers) {
+      await server.runOrThrow('ip link property add dev eth0 altname port-storage');
+      stops.push(await startOn(server, TCPDUMP));
+    }
+    const workload = new Workload();
+    workload.start([leader]);
+    try {
+      await sleep(15_000);
+      await delayPacketsTo(follower, leader);
+      await sleep(15_000);
+      const out = await operator.output('log-lens collect zk1 zk2 zk3 --sudo --output late');
+      assert.doesNotMatch(out, /Missing/);
+    } finally {
+      await workload.stop();
+      for (const stop of stops) await stop();
+    }
+    const { incidents } = JSON.parse(await operator.output('log-lens incidents late --json 2>&-'));
+    const answer = await operator.output('log-lens incidents late');
+    assert.doesNotMatch(answer, /Incomplete|next time, capture/);
+    const ids = incidents.map(({ cause }) => cause.id);
+    assert.ok(ids.includes('network/delay'), answer);
+    return `passed, ${ids.join(', ')}`;
+  },
+
+  async 'other-captures'(operator, ensemble) {
+    const server = ensemble.server(1);
+    const commands = [
+      "-s 96 -C 100 -W 5 -w /var/tmp/zookeeper.pcap 'port 2888 or port 3888'",
+      '-w whole.pcap port 2888',
+      '-s 96 -w rest.pcap not port 2888',
+      '-s 96 -w ssh.pcap port 22',
+      '-s 96 -C 600 -wlarge.pcap tcp port 3888 or 2888',
+    ];
+    const stops = [];
+    for (const options of commands) stops.push(await startOn(server, `tcpdump -U -i any -Z root ${options}`));
+    await sleep(4_000);
+    // The advice says to stop its capture after the fault.
+    await stops[0]();
+    await server.runOrThrow(
+      'for n in 1 2; do cp large.pcap large.pcap$n; truncate -s 600M large.pcap$n; touch -d "-$n hour" large.pcap$n; done',
+    );
+    const capturesIn = async (folder) =>
+      (await operator.output(`tar -tzf ${folder}/zk1.tar.gz`)).match(/[^/]+\.pcap.*/g).sort();
+    try {
+      const out = await operator.output('log-lens collect zk1 --sudo --output captures');
+      assert.match(out, /whole\.pcap, because .* --data\.\n.*1 GiB.* --add \/srv\/home\/large\.pcap2\n/);
+      assert.deepEqual(await capturesIn('captures'), ['large.pcap', 'large.pcap1', 'zookeeper.pcap0']);
+      await operator.output('log-lens collect zk1 --sudo --data --since 30m --output whole');
+      assert.deepEqual(await capturesIn('whole'), ['large.pcap', 'whole.pcap', 'zookeeper.pcap0']);
+    } finally {
+      for (const stop of stops) await stop();
+      await server.run('rm *.pcap* /var/tmp/*.pcap*');
+    }
+  },
+};
