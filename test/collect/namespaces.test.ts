@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { before, describe, it } from 'node:test';
+import { withoutSecrets } from '../../server/src/collect/pods.ts';
 import { collectFrom, type Namespace, needsKubectl } from '../support/apiServer.ts';
 import { pathsUnder } from '../support/platform.ts';
 
@@ -80,4 +81,27 @@ describe('collecting from namespaces', needsKubectl(), () => {
     assert.match(result.out, /no longer has deleted\/zk\.log, pruned\/zk\.previous\.log/);
     assert.deepEqual(readdirSync(result.folder.at('out')).sort(), ['.log-lens', 'shop']);
   });
+});
+
+describe('a saved event', () => {
+  for (const [message, expected] of [
+    [
+      String.raw`Liveness probe failed: command timed out: "sh -c zk-ok \"a b\" tulip" timed out after 5s`,
+      'Liveness probe failed: command timed out: "***" timed out after 5s',
+    ],
+    [
+      'Readiness probe failed: command "zk-ok tulip" timed out',
+      'Readiness probe failed: command "***" timed out',
+    ],
+    [
+      'Liveness probe failed: command timed out: "zk-ok\ntulip',
+      'Liveness probe failed: command timed out: "***',
+    ],
+    [
+      `Exec lifecycle hook ([zk-stop 'tulip']) for Container "zk" failed - error: command 'zk-stop 'tulip'' exited with 1: `,
+      `Exec lifecycle hook ([***]) for Container "zk" failed - error: command '***' exited with 1: `,
+    ],
+    ['Liveness probe failed: nc: command not found', 'Liveness probe failed: nc: command not found'],
+  ])
+    it(`has no command in ${expected}`, () => assert.equal(withoutSecrets('message', message), expected));
 });

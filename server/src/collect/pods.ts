@@ -47,8 +47,22 @@ const SECRET_FIELDS = new Set([
 /** Dates a rollout. Other annotations can hold a copy of the whole manifest. */
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
+/**
+ * How the kubelet repeats the command of a probe or a hook in a message. A long message is cut, so the closing
+ * text may be missing.
+ */
+const REPEATED_COMMANDS = [
+  /(?<=\bcommand (?:timed out: )?")(?:[^"\\]|\\.?)*/gs,
+  /(?<=\bcommand ').*?(?=' exited with |$)/gs,
+  /(?<=\bhook \(\[).*?(?=\]\) for Container |$)/gs,
+];
+
+const withoutCommands = (message: string): string =>
+  REPEATED_COMMANDS.reduce((text, command) => text.replace(command, '***'), message);
+
 /** A replacer for `JSON.stringify`. */
 export function withoutSecrets(key: string, value: unknown): unknown {
+  if (key === 'message' && typeof value === 'string') return withoutCommands(value);
   if (typeof value !== 'object' || value === null) return value;
   if (key === 'annotations')
     return RESTARTED_AT in value ? { [RESTARTED_AT]: value[RESTARTED_AT] } : undefined;
