@@ -1,8 +1,11 @@
 // A stand-in for ssh plays the hosts, and never runs the script. `npm run lab -- --collect` has real ones.
 import assert from 'node:assert/strict';
-import { chmodSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import { bundle } from '../support/bundles.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { NEEDS_SHELL } from '../support/platform.ts';
 import { tarball } from '../support/tarball.ts';
@@ -19,6 +22,10 @@ case $2 in
   password) echo 'sudo: a password is required' >&2; exit 1 ;;
   terminal) echo 'sudo: sorry, you must have a tty to run sudo' >&2; exit 1 ;;
   down) printf 'A banner\\nssh: Connection \\033timed out\\n' >&2; exit 255 ;;
+  jump) printf 'ops@gate: Permission denied (password).\\nConnection closed by UNKNOWN port 65535\\n' >&2; exit 255 ;;
+  no-sudo) printf 'fish: Unknown command: sudo\\nsudo -n sh\\n^~~^\\n' >&2; exit 127 ;;
+  sign-in) printf 'Enter the code 4711 at https://login.example.test' >&2; until [ -f signed-in ]; do sleep 0.1; done
+    mark; echo 'gap: not-root' >&2; cat whole ;;
   cut) mark; head -c 60 whole ;;
   damaged) mark; echo text; cat whole ;;
   unfinished) mark; cat without-manifest ;;
@@ -31,19 +38,23 @@ esac
 const archiveOf = async (name: string, text: string): Promise<Buffer> =>
   gzipSync(await tarball({ [name]: Buffer.from(text) }, false));
 
-async function collect(args: readonly string[], files = {}): Promise<CommandResult & { folder: LogFolder }> {
+async function hostsWith(files = {}): Promise<{ folder: LogFolder; env: Record<string, string> }> {
   const folder = new LogFolder({
     'bin/ssh': SSH,
     whole: await archiveOf('../other/collected.txt', 'log-lens collect 1\nhost: ../other\nend\n'),
     'with-gaps': await archiveOf(
       'a/collected.txt',
-      'log-lens collect 1\ngap: not-root\ngap: unreadable /var/log/secure\nend\n',
+      'log-lens collect 1\ngap: not-root\ngap: unreadable /var/log/secure\ngap: capture-size /a b/q.pcap1\ngap: shared-folder /$(id)\nend\n',
     ),
     'without-manifest': await archiveOf('a/zookeeper.log', 'a line\n'),
     ...files,
   });
   chmodSync(folder.at('bin/ssh'), 0o755);
-  const env = { PATH: `${folder.at('bin')}:${process.env['PATH']}` };
+  return { folder, env: { PATH: `${folder.at('bin')}:${process.env['PATH']}`, SSH_ASKPASS: '' } };
+}
+
+async function collect(args: readonly string[], files = {}): Promise<CommandResult & { folder: LogFolder }> {
+  const { folder, env } = await hostsWith(files);
   return { folder, ...(await runCli(['collect', ...args, '--output', 'out'], { cwd: folder.path, env })) };
 }
 
@@ -77,11 +88,48 @@ describe('collecting from hosts', NEEDS_SHELL, () => {
     assert.match(out, /again with --sudo\.\n {2}unprivileged: No permission to read \/var\/log\/secure\./);
   });
 
+  it('names the flag that fetches what a rule left behind, without a path that a shell would run', async () => {
+    const { out } = await collect(['unprivileged']);
+    assert.match(out, /1 GiB of captures\. .*: --add '\/a b\/q\.pcap1'\n.*other logs: --add PATH\n/);
+  });
+
   it('explains once how to run the script if sudo needs a password or a terminal', async () => {
     const { code, out, folder } = await collect(['password', 'terminal', '--sudo']);
     assert.equal(code, 2);
     assert.match(out, /password is required\n.*must have a tty.*\n.*yourself.*\n.*collect --script/);
     assert.deepEqual(readdirSync(folder.at('out')), []);
+  });
+
+  it('shows a request to sign in while ssh waits, and sets no time limit if someone can answer', async () => {
+    const { folder, env } = await hostsWith();
+    const child = spawn(process.execPath, [bundle('cli.js'), 'collect', 'sign-in', '--output', 'out'], {
+      cwd: folder.path,
+      env: { ...env, SSH_ASKPASS: 'ask' },
+    });
+    let said = '';
+    child.stderr.on('data', (chunk: Buffer) => {
+      said += chunk.toString();
+      writeFileSync(folder.at('signed-in'), '');
+    });
+    assert.deepEqual(await once(child, 'close'), [0, null]);
+    assert.equal(said, 'sign-in: Enter the code 4711 at https://login.example.test\n');
+    assert.doesNotMatch(readFileSync(folder.at('arguments'), 'utf8'), /ConnectTimeout/);
+  });
+
+  it('shows the last lines of a failure, and guesses no reason', async () => {
+    const { out } = await collect(['jump', 'no-sudo', '--sudo']);
+    assert.equal(
+      out.slice(out.indexOf('Missing')),
+      `Missing
+  jump: ops@gate: Permission denied (password).
+  jump: Connection closed by UNKNOWN port 65535
+  no-sudo: fish: Unknown command: sudo
+  no-sudo: sudo -n sh
+  no-sudo: ^~~^
+
+Nothing was collected.
+`,
+    );
   });
 
   it('goes on past failed hosts, and keeps nothing incomplete', async () => {

@@ -6,7 +6,11 @@ export interface Job {
   /** Such as `2d`, `6h` or `30m`. */
   readonly since: string;
   readonly signal: AbortSignal;
+  /** Whether someone can answer a request for a password or a code. */
+  readonly isAttended: boolean;
   readonly onBytes: (count: number) => void;
+  /** Gets each line that ssh or kubectl says about a host or a namespace, such as a request to sign in. */
+  readonly onMessage: (name: string, line: string) => void;
 }
 
 /** What became of a host or a namespace. */

@@ -16,6 +16,9 @@ export interface ClusterOptions {
 }
 
 const PARALLEL_PODS = 4;
+const FORBIDDEN = '(Forbidden)';
+/** A request failed. That becomes a gap or a failure, so it is not shown as it happens. */
+const REQUEST_ERROR = /^Error from server/;
 
 interface Event {
   readonly involvedObject?: { readonly name?: string };
@@ -23,7 +26,7 @@ interface Event {
 
 /** Reads the current context from the user's configuration, without asking the cluster. */
 export const currentContext = async (signal: AbortSignal): Promise<string> =>
-  (await text(outputOf('kubectl', ['config', 'current-context'], signal))).trim();
+  (await text(outputOf('kubectl', ['config', 'current-context'], { signal }))).trim();
 
 /** Collects one namespace into a folder of its name, with a folder for each pod. Never rejects. */
 export async function collectNamespace(name: string, cluster: ClusterOptions, job: Job): Promise<Outcome> {
@@ -34,7 +37,8 @@ export async function collectNamespace(name: string, cluster: ClusterOptions, jo
     const remedy = {
       text: t('Check --context. It must be allowed to list pods and events, and to get pods/log.'),
     };
-    return failedOutcome(name, error, job, error instanceof ProgramError ? remedy : undefined);
+    const isForbidden = error instanceof ProgramError && error.message.includes(FORBIDDEN);
+    return failedOutcome(name, error, job, isForbidden ? remedy : undefined);
   }
 }
 
@@ -43,7 +47,10 @@ class NamespaceCopy {
   readonly #cluster: ClusterOptions;
   readonly #job: Job;
   readonly #gaps: Gap[] = [];
+  readonly #shown = new Set<string>();
   #bytes = 0;
+  /** The first request may wait for the user to sign in. */
+  #isSignedIn = false;
 
   constructor(name: string, cluster: ClusterOptions, job: Job) {
     this.#name = name;
@@ -54,6 +61,7 @@ class NamespaceCopy {
   async save(): Promise<Outcome> {
     const { context, selector } = this.#cluster;
     const pods = await this.#get<Pod>(this.#name, 'pods', ...(selector ? [`--selector=${selector}`] : []));
+    this.#isSignedIn = true;
     await this.#saveList('pods.json', pods);
     const events = await this.#saveEvents('events.json', this.#name);
     // The events of deleted pods are worth keeping.
@@ -108,20 +116,35 @@ class NamespaceCopy {
       if (!(error instanceof ProgramError) || this.#job.signal.aborted) throw error;
       const isGone =
         /\(NotFound\)|" not found|" is terminated/.test(error.message) || LOST_LOG.test(error.message);
-      const kind = error.message.includes('(Forbidden)') ? 'forbidden' : isGone ? 'gone' : 'failed';
-      this.#gaps.push({ kind, subject: kind === 'failed' ? `${subject} (${error.message})` : subject });
+      const kind = error.message.includes(FORBIDDEN) ? 'forbidden' : isGone ? 'gone' : 'failed';
+      const reason = error.message.split('\n').at(-1);
+      this.#gaps.push({ kind, subject: kind === 'failed' ? `${subject} (${reason})` : subject });
       return undefined;
     }
   }
 
   async #get<Item>(namespace: string, ...args: string[]): Promise<KubernetesList<Item>> {
-    const output = this.#kubectl(namespace, ['get', ...args, '--output=json', '--request-timeout=60s']);
+    const timeout = this.#isSignedIn ? ['--request-timeout=60s'] : [];
+    const output = this.#kubectl(namespace, ['get', ...args, '--output=json', ...timeout]);
     return JSON.parse(await text(output)) as KubernetesList<Item>;
   }
 
   #kubectl(namespace: string, args: readonly string[]): AsyncIterable<Buffer> {
     const scope = [`--context=${this.#cluster.context}`, `--namespace=${namespace}`];
-    return counted(outputOf('kubectl', [...args, ...scope], this.#job.signal), this.#job);
+    const { signal, isAttended } = this.#job;
+    const output = outputOf('kubectl', [...args, ...scope], {
+      signal,
+      onMessage: (line) => this.#show(line),
+      mayAsk: isAttended && !this.#isSignedIn,
+    });
+    return counted(output, this.#job);
+  }
+
+  /** Shows a line once, because every run of kubectl repeats its warnings. */
+  #show(line: string): void {
+    if (REQUEST_ERROR.test(line) || this.#shown.has(line)) return;
+    this.#shown.add(line);
+    this.#job.onMessage(this.#name, line);
   }
 
   #saveList(file: string, list: KubernetesList<unknown>): Promise<void> {
@@ -141,7 +164,7 @@ async function* onlyLog(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
   let start: string | undefined;
   for await (const chunk of chunks) {
     start ??= chunk.toString('utf8', 0, 200);
-    if (LOST_LOG.test(start)) throw new ProgramError('kubectl', 0, start);
+    if (LOST_LOG.test(start)) throw new ProgramError('kubectl', 0, [start]);
     yield chunk;
   }
 }

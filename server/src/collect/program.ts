@@ -3,34 +3,42 @@ import { spawn } from 'node:child_process';
 import { t } from '@vscode/l10n';
 import { MINUTE_MS, SECOND_MS } from '../protocol/units.ts';
 import { waitUpTo } from '../reading/promises.ts';
+import { Messages } from './messages.ts';
 
 const MAX_SILENT_MINUTES = 10;
-const MAX_ERROR_LENGTH = 4_000;
 
-/** A program ended with an error. The message is its last line. */
+/** A program ended with an error. The message has its last lines. */
 export class ProgramError extends Error {
   override name = 'ProgramError';
-  constructor(program: string, status: number | string | null, stderr: string) {
-    const lastLine = stderr.trim().split('\n').at(-1)?.trim().slice(0, 400);
-    super(lastLine || t('{0} ended with status {1}.', program, String(status)));
+  readonly status: number | string | null;
+
+  constructor(program: string, status: number | string | null, lines: readonly string[]) {
+    super(lines.join('\n') || t('{0} ended with status {1}.', program, String(status)));
+    this.status = status;
   }
+}
+
+interface RunOptions {
+  readonly signal: AbortSignal;
+  readonly input?: string;
+  /** Gets each line of standard error as it arrives. */
+  readonly onMessage?: (line: string) => void;
+  /** The program may ask the user to sign in, so its first output has no time limit. */
+  readonly mayAsk?: boolean;
 }
 
 /** Runs the user's program without a shell, and yields its output. Throws if it fails or is cancelled. */
 export async function* outputOf(
   program: 'ssh' | 'kubectl',
   args: readonly string[],
-  signal: AbortSignal,
-  input = '',
+  { signal, input = '', onMessage, mayAsk = false }: RunOptions,
 ): AsyncGenerator<Buffer> {
   signal.throwIfAborted();
   // Windows would look in the current folder first, which may hold files from anywhere.
   if (process.platform === 'win32') process.env['NoDefaultCurrentDirectoryInExePath'] = '1';
   const child = spawn(program, args, { signal });
-  let stderr = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    stderr = (stderr + text).slice(-MAX_ERROR_LENGTH);
-  });
+  const messages = new Messages(onMessage);
+  child.stderr.setEncoding('utf8').on('data', (text: string) => messages.add(text));
   child.on('error', (error: NodeJS.ErrnoException) =>
     child.stdout.destroy(
       error.code === 'ENOENT'
@@ -40,25 +48,28 @@ export async function* outputOf(
   );
   const closed = new Promise((resolve) => child.on('close', resolve));
   const exited = Promise.race([closed, new Promise((resolve) => child.on('exit', resolve))]);
-  const silence = setTimeout(
-    () => child.stdout.destroy(new Error(t('Nothing arrived for {0} minutes.', MAX_SILENT_MINUTES))),
-    MAX_SILENT_MINUTES * MINUTE_MS,
-  );
+  const limitSilence = (): NodeJS.Timeout =>
+    setTimeout(
+      () => child.stdout.destroy(new Error(t('Nothing arrived for {0} minutes.', MAX_SILENT_MINUTES))),
+      MAX_SILENT_MINUTES * MINUTE_MS,
+    );
+  let silence = mayAsk ? undefined : limitSilence();
   // If the program ends before it reads, its status says why.
   child.stdin.on('error', () => undefined).end(input);
   try {
     for await (const chunk of child.stdout) {
-      silence.refresh();
+      silence = silence?.refresh() ?? limitSilence();
       yield chunk as Buffer;
     }
     await exited;
     if (child.exitCode === 0) return;
     // A shared ssh connection can keep stderr open.
     await waitUpTo(SECOND_MS, closed);
-    throw new ProgramError(program, child.exitCode ?? child.signalCode, stderr);
+    throw new ProgramError(program, child.exitCode ?? child.signalCode, messages.end());
   } finally {
     clearTimeout(silence);
     if (child.pid !== undefined) child.kill();
     child.stderr.destroy();
+    messages.end();
   }
 }

@@ -19,12 +19,11 @@ const VISIT = 'log-lens-collect';
 /** Separates the archive from whatever the login scripts print. */
 const MARKER = '==== log-lens archive ====';
 /** None of these concerns authentication or host keys. */
-const SSH_OPTIONS = [
-  'ConnectTimeout=15',
-  'ServerAliveInterval=15',
-  'ClearAllForwardings=yes',
-  'RemoteCommand=none',
-];
+const SSH_OPTIONS = ['ServerAliveInterval=15', 'ClearAllForwardings=yes', 'RemoteCommand=none'];
+/** Only for runs that nobody attends, because it also limits the time to type a jump host's password. */
+const CONNECT_TIMEOUT = 'ConnectTimeout=15';
+/** The status of a sudo that refuses. ssh itself fails with 255, and a shell that finds no sudo with 127. */
+const SUDO_REFUSED = 1;
 
 /** The build puts the script beside the bundles. */
 export const readScript = (): string => readFileSync(join(__dirname, 'collect.sh'), 'utf8');
@@ -50,17 +49,30 @@ export async function collectHost(
     .join(' ');
   // The options travel with the script, so the login shell, which may be csh or fish, sees only fixed words.
   const command = `${usesSudo ? 'sudo -n ' : ''}sh -s ${VISIT}`;
-  const args = ['-T', ...SSH_OPTIONS.flatMap((option) => ['-o', option]), '--', target, command];
+  const sshOptions = job.isAttended ? SSH_OPTIONS : [CONNECT_TIMEOUT, ...SSH_OPTIONS];
+  const args = ['-T', ...sshOptions.flatMap((option) => ['-o', option]), '--', target, command];
   const path = join(job.folder, archiveNameOf(target));
+  const script = { hasStarted: false };
+  const onStart = (): void => {
+    script.hasStarted = true;
+    onConnected();
+  };
   try {
     const input = `echo ${MARKER}; trap 'echo ${MARKER}' EXIT; set -- ${options}\n${readScript()}`;
-    const output = outputOf('ssh', args, job.signal, input);
+    const output = outputOf('ssh', args, {
+      signal: job.signal,
+      input,
+      onMessage: (line) => job.onMessage(target, line),
+      mayAsk: job.isAttended,
+    });
     let gaps: readonly Gap[] = [];
-    const archive = checkedArchive(betweenMarkers(output, onConnected), (manifest) => (gaps = manifest.gaps));
+    const archive = checkedArchive(betweenMarkers(output, onStart), (manifest) => (gaps = manifest.gaps));
     const bytes = await saveNew(path, counted(archive, job));
     return { name: target, bytes, gaps };
   } catch (error) {
-    return failedOutcome(target, error, job, remedyFor(error, options, job));
+    const isRefused =
+      usesSudo && !script.hasStarted && error instanceof ProgramError && error.status === SUDO_REFUSED;
+    return failedOutcome(target, error, job, isRefused ? runByHand(options, job) : undefined);
   }
 }
 
@@ -83,14 +95,9 @@ async function* betweenMarkers(chunks: AsyncIterable<Buffer>, onStart: () => voi
   if (markers === 1) yield rest;
 }
 
-function remedyFor(error: unknown, options: string, { folder }: Job): Remedy | undefined {
-  if (!(error instanceof ProgramError) || error.message.startsWith(`${VISIT}:`)) return undefined;
-  if (/\bsudo:.{0,20}not found/.test(error.message))
-    return { text: t('Collect as root@HOST, without --sudo.') };
-  if (!/\bsudo\b|sudoers|not allowed to execute/.test(error.message))
-    return { text: t('Check that ssh HOST works, then collect that host into the same folder.') };
+function runByHand(options: string, { folder }: Job): Remedy {
   return {
-    text: t('Log Lens never passes a password to sudo. Run the script yourself for each HOST:'),
+    text: t('If sudo needs a password or a terminal, run the script yourself for each HOST:'),
     commands: [
       `log-lens collect --script | ssh HOST 'cat > ${VISIT}.sh'`,
       `ssh -t HOST ${quoteWord(`umask 077; sudo sh ${VISIT}.sh ${options} > ${VISIT}.tar.gz`)}`,

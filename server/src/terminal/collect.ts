@@ -41,7 +41,7 @@ export async function collect(argv: readonly string[], print: Print, scriptPath?
   const cancel = (): void => controller.abort();
   for (const signal of SIGNALS) process.on(signal, cancel);
   try {
-    const outcomes = await collectAll(args, controller.signal, say);
+    const outcomes = await collectAll(args, controller.signal, say, scriptPath !== undefined || canAskUser());
     const saved = outcomes.filter((outcome) => 'bytes' in outcome).length;
     const missing = describeMissing(outcomes).map((line) =>
       scriptPath ? line.replace('log-lens collect --script', () => `cat ${quoteWord(scriptPath)}`) : line,
@@ -73,6 +73,7 @@ async function collectAll(
   args: CollectArguments,
   signal: AbortSignal,
   say: (line: string) => Promise<unknown>,
+  isAttended: boolean,
 ): Promise<Outcome[]> {
   const { hosts, namespaces, folder, since, selector } = args;
   const context =
@@ -82,7 +83,14 @@ async function collectAll(
   });
   if (context) await say(t('Kubernetes context: {0}', context));
   let [bytes, done, isLoggingIn] = [0, 0, false];
-  const job: Job = { folder, since, signal, onBytes: (count) => (bytes += count) };
+  const job: Job = {
+    folder,
+    since,
+    signal,
+    isAttended,
+    onBytes: (count) => (bytes += count),
+    onMessage: showMessage,
+  };
 
   // In a terminal, ssh may ask for a passphrase or about a host key. So logins take turns with all output.
   let lastTurn: Promise<unknown> = Promise.resolve();
@@ -119,10 +127,23 @@ async function collectAll(
   );
 }
 
+/** ssh asks in the terminal, or with the program that SSH_ASKPASS names. */
+const canAskUser = (): boolean =>
+  [process.stdin, process.stdout, process.stderr].some(({ isTTY }) => isTTY) ||
+  Boolean(process.env['SSH_ASKPASS']);
+
+/** Shows what ssh and kubectl say. Lines are not wrapped, so that a link stays whole. */
+function showMessage(name: string, line: string): void {
+  eraseProgress();
+  process.stderr.write(`${visibleText(t('{0}: {1}', name, line))}\n`);
+}
+
 function askForContext(error: unknown): never {
   const { message } = error as Error;
   throw new UsageError(
-    error instanceof ProgramError ? `kubectl: ${message}. Name one with --context` : message,
+    error instanceof ProgramError
+      ? `kubectl: ${message.replaceAll('\n', ' ')}. Name one with --context`
+      : message,
   );
 }
 
@@ -134,7 +155,7 @@ function describeMissing(outcomes: readonly Outcome[]): string[] {
     ...[...remedies].flatMap(([text, commands]) => [
       ...failed
         .filter(({ remedy }) => remedy?.text === text)
-        .map(({ name, failure }) => t('{0}: {1}', name, failure)),
+        .flatMap(({ name, failure }) => failure.split('\n').map((line) => t('{0}: {1}', name, line))),
       ...(text === undefined ? [] : [`  ${text}`]),
       ...commands.map((command) => `  $ ${command}`),
     ]),
