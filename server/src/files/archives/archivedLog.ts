@@ -33,7 +33,7 @@ import { binaryLog } from '../binary/binaryLog.ts';
 import { isNote } from '../discover.ts';
 import { MAX_NOTES_BYTES, readAsNotes } from '../excerpts/notesLog.ts';
 import { isLog, type LogFile, type Unusable } from '../logFile.ts';
-import { logOf } from '../recogniseLog.ts';
+import { recogniseLog } from '../recogniseLog.ts';
 import type { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
 import { withParts } from '../withParts.ts';
@@ -81,7 +81,7 @@ export async function openArchivedLog(
   const head = { ...bytesSource(bytes), size, unpack: read };
   const access = { read };
   const recognise = (source: ByteSource): Promise<LogFile | Unusable> =>
-    logOf(uri, undefined, basename(path), fingerprint, source, access, reader, namingPath);
+    recogniseLog({ uri, name: basename(path), namingPath, fingerprint, source, access, reader });
   const log = await (namingPath === undefined ? read(recognise) : recognise(head));
   const inThreads = async <Result>(
     source: ByteSource,

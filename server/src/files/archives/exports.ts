@@ -4,7 +4,6 @@ import {
   csvTableIn,
   lastIsOlderThanFirst,
   hasHostsFirst,
-  HEAD_BYTES,
   isJsonExport,
   isJsonWithLogLines,
   isNewestFirst,
@@ -13,6 +12,7 @@ import type { Dialect, FileHead } from '../../log/format.ts';
 import { parseBundleUri, bundleUri } from '../../protocol/documentUris.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { MAGIC_BYTES } from '../../decoders/unpack/archiveFormat.ts';
 import { LimitReached, mebibytes } from '../../decoders/unpack/limits.ts';
 import { csvLineOrder, csvLog, jsonLineOrder, jsonLog, unknownJsonText } from './exportedLog.ts';
 import { fileHeadOf, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
@@ -65,29 +65,28 @@ interface ExportCandidate {
   readonly uri: string;
   readonly name: string;
   readonly source: ByteSource;
+  readonly headBytes: Buffer;
 }
 
 /** The description of an export, and the URI of its log if that can be read. */
-interface Export {
+export interface Export {
   readonly reason: string;
   readonly convertedUri?: string;
   /** Set if it is too large to convert, and cannot be read line by line either. */
   readonly isRefused?: boolean;
 }
 
-/** Recognises a JSON export. `first` holds some of its first bytes. Rejects with an I/O error. */
-export async function jsonExportIn(file: ExportCandidate, first: Uint8Array): Promise<Export | undefined> {
-  if (!beginsAsJson(decoder.decode(first))) return undefined;
-  const head = fileHeadOf(await bytesAt(file.source, 0, HEAD_BYTES));
+export function jsonExportIn(file: ExportCandidate): Export | undefined {
+  if (!beginsAsJson(decoder.decode(file.headBytes.subarray(0, MAGIC_BYTES)))) return undefined;
+  const head = fileHeadOf(file.headBytes);
   if (!isJsonExport(head)) return isJsonWithLogLines(head) ? { reason: unknownJsonText() } : undefined;
   return exportIn(file, JSON_TEXT, (log) =>
     t('this is a JSON export, and its messages are read as the log {0}', log),
   );
 }
 
-/** Recognises a CSV export. `head` holds its first {@link HEAD_BYTES}. Rejects with an I/O error. */
-export async function csvExportIn(file: ExportCandidate, head: Uint8Array): Promise<Export | undefined> {
-  const lines = fileHeadOf(head);
+export function csvExportIn(file: ExportCandidate): Export | undefined {
+  const lines = fileHeadOf(file.headBytes);
   const table = csvTableIn(lines);
   if (!table) return undefined;
   if (file.source.size > MAX_BYTES && (isNewestFirst(lines) || !hasHostsFirst(table)))
@@ -97,12 +96,12 @@ export async function csvExportIn(file: ExportCandidate, head: Uint8Array): Prom
   );
 }
 
-async function exportIn(
+function exportIn(
   file: ExportCandidate,
   kind: ExportKind,
   describe: (log: string) => string,
-): Promise<Export | undefined> {
-  const convertedUri = await uriOfLogIn(file, kind);
+): Export | undefined {
+  const convertedUri = uriOfLogIn(file, kind);
   if (convertedUri === undefined) return undefined;
   if (file.source.size > MAX_BYTES) return { reason: tooLargeText() };
   return { reason: describe(`${file.name}!/${kind.logName(file.name)}`), convertedUri };
@@ -116,24 +115,17 @@ export async function lineOrderOf(source: ByteSource, control?: TaskControl): Pr
 
 /**
  * Returns the URI of a rearranged copy of a server log that is in reverse order. Roles and
- * incidents need each server's lines in order. Rejects with an I/O error.
+ * incidents need each server's lines in order.
  */
-export async function rearrangedUri(
-  file: ExportCandidate,
-  head: FileHead,
-  dialect: Dialect,
-): Promise<string | undefined> {
+export function rearrangedUri(file: ExportCandidate, head: FileHead, dialect: Dialect): string | undefined {
   const mayNeedRearranging =
     dialect.catalogue && file.source.size <= MAX_BYTES && lastIsOlderThanFirst(head, dialect);
   return mayNeedRearranging ? uriOfLogIn(file, REARRANGED) : undefined;
 }
 
-async function uriOfLogIn(
-  { uri, name, source }: ExportCandidate,
-  kind: ExportKind,
-): Promise<string | undefined> {
+function uriOfLogIn({ uri, name, headBytes }: ExportCandidate, kind: ExportKind): string | undefined {
   const location = parseBundleUri(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
-  if (!location || exportKindOf(await bytesAt(source, 0, HEAD_BYTES)) !== kind) return undefined;
+  if (!location || exportKindOf(headBytes) !== kind) return undefined;
   return bundleUri({ ...location, inside: [...location.inside, kind.logName(name)] });
 }
 

@@ -1,0 +1,91 @@
+// Builds the log of a recognised file, and those that share the file.
+import { join } from 'node:path';
+import { HEAD_BYTES, type Recognised } from '../../formats/detect.ts';
+import { unlessRewritten } from '../../passes/rewritten.ts';
+import { textSource } from '../../reading/source/byteSource.ts';
+import type { LogFile } from '../logFile.ts';
+import type { LogOnDisk, LogReader, OpenedLog } from '../logReader.ts';
+import { runOnce } from '../runOnce.ts';
+import { type LogInFile, onlyLinesOf } from '../serversInFile.ts';
+import { cacheIfSmall } from '../smallLogs.ts';
+import { withParts } from '../withParts.ts';
+
+/** A separate function, so that the log does not keep the head of its file in memory. */
+export function recognisedLog(
+  {
+    uri,
+    namingPath,
+    ...opened
+  }: Omit<OpenedLog, 'dialect'> &
+    Pick<LogFile, 'uri' | 'looksWrapped' | 'stated' | 'outputs'> & { namingPath: string | undefined },
+  recognition: Recognised,
+  parts: readonly LogInFile[],
+  reader: LogReader,
+): LogFile {
+  const { repaired } = recognition;
+  const dialect =
+    parts.length > 0
+      ? { ...recognition.dialect, parts: parts.map((part) => part.recognition.dialect) }
+      : recognition.dialect;
+  const text = repaired === undefined ? undefined : textSource(repaired);
+  const isReadOften = opened.path !== undefined && (dialect.catalogue ?? dialect.hasPauses);
+  const fromFile = isReadOften ? cacheIfSmall(opened.read) : opened.read;
+  const read: OpenedLog['read'] = text ? (use) => use(text) : fromFile;
+  const file = { ...opened, dialect, size: (text ?? opened).size, read };
+  const batched = reader.batched(file);
+  const timeIndex = runOnce(
+    async (control) => (await batched?.run('index', control)) ?? reader.timeIndexOf(file, control),
+  );
+  const isPlain =
+    opened.path !== undefined && !opened.isConverted && !text && !parts.some(({ lines }) => lines);
+  const grownTo: LogFile['grownTo'] = (state) =>
+    recognisedLog({ uri, namingPath, ...opened, ...state }, recognition, parts, reader);
+  const log: LogFile = {
+    uri,
+    recognition,
+    ...file,
+    ...(isPlain && file.size > HEAD_BYTES && { grownTo }),
+    timeIndex,
+    timeIndexIfBuilt: timeIndex.done,
+    ...(batched && { batched, inThread: batched.run.bind(batched) }),
+    ...(reader.isLarge(file) && inThreads(file, reader)),
+  };
+  return withParts(log, partsOf(uri, file, namingPath, parts, reader));
+}
+
+/** Builds the logs that share a file. */
+function partsOf(
+  uri: string,
+  file: OpenedLog,
+  namingPath: string | undefined,
+  parts: readonly LogInFile[],
+  reader: LogReader,
+): LogFile[] {
+  return parts.map(({ name, recognition, stated, isOwn, isFromOwnServer, lines, path: place }): LogFile => {
+    const { dialect } = recognition;
+    const withDialect: OpenedLog = { ...(lines ? onlyLinesOf(file, lines) : file), dialect };
+    const timeIndex = runOnce((control) => reader.timeIndexOf(withDialect, control));
+    const path =
+      namingPath === undefined || !isFromOwnServer
+        ? namingPath
+        : join(`${namingPath}!`, place ?? join(lines?.server ?? name, 'zookeeper.log'));
+    return {
+      ...withDialect,
+      uri: `${uri}#${encodeURIComponent(name)}`,
+      path,
+      recognition,
+      dialect,
+      timeIndex,
+      timeIndexIfBuilt: timeIndex.done,
+      isOwn,
+      ...(stated && { stated }),
+      ...(lines && { hasBlankedLines: true }),
+      ...(reader.isLarge(withDialect) && inThreads(withDialect, reader)),
+    };
+  });
+}
+
+const inThreads = (file: LogOnDisk, reader: LogReader): Pick<LogFile, 'search' | 'inThread'> => ({
+  search: { find: (needles, onLines, control) => reader.find(file, needles, onLines, control) },
+  inThread: (pass, control, options) => unlessRewritten(reader.run(pass, file, control, options)),
+});

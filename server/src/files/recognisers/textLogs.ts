@@ -1,0 +1,88 @@
+// Recognises a file by its lines: as a supported log, or else as an attachment or another program's log.
+import { dirname, join } from 'node:path';
+import { detectGenericLog, looksWrapped, type Recognised, statedIn } from '../../formats/detect.ts';
+import type { Stated } from '../../log/wrapping.ts';
+import { tryReadHead } from '../../passes/recogniseFile.ts';
+import { SMALL_BYTES } from '../../passes/sampleLines.ts';
+import { rearrangedUri } from '../archives/exports.ts';
+import { describeForeign } from '../attachment.ts';
+import type { LogFile, Unusable } from '../logFile.ts';
+import { type LinesOfServer, logsInFile, serversInFile } from '../serversInFile.ts';
+import { wrappedOutputsIn } from '../wrappedOutputs.ts';
+import { asCsv, asLines, type Candidate, type Recogniser } from './candidate.ts';
+import { recognisedLog } from './recognisedLog.ts';
+
+export const supportedLog: Recogniser = async (file) => {
+  const { head, verdict } = await asLines(file);
+  if (!('found' in verdict)) return undefined;
+  const { found } = verdict;
+  const convertedUri = asCsv(file)?.convertedUri ?? rearrangedUri(file, head, found.dialect);
+  const maySplit =
+    found.dialect.catalogue && !(convertedUri ?? found.parts ?? found.repaired ?? found.standIn);
+  const servers = maySplit ? await serversInFile(file.source, head, file.headBytes, found.dialect) : [];
+  return withConvertedUri(await createLog(file, found, servers), convertedUri);
+};
+
+/** Says why no recogniser took a file, and what use it has all the same. */
+export async function foreignFile(file: Candidate): Promise<Unusable> {
+  const { head, verdict } = await asLines(file);
+  const refusals = 'refusals' in verdict ? verdict.refusals : [];
+  const generic = detectGenericLog(head);
+  const output = asOutput(file);
+  return {
+    uri: file.uri,
+    problem: 'foreign',
+    fingerprint: file.fingerprint,
+    ...describeForeign(output, head, refusals, generic !== undefined, wrappedOutputsIn(output, head)[0]),
+    ...(generic && { genericLog: await createLog(file, generic) }),
+  };
+}
+
+const asOutput = ({ uri, namingPath, access }: Candidate): Parameters<typeof describeForeign>[0] => ({
+  uri,
+  path: namingPath,
+  read: access.read,
+});
+
+async function createLog(
+  file: Candidate,
+  recognition: Recognised,
+  servers: readonly LinesOfServer[] = [],
+): Promise<LogFile> {
+  const { uri, path, namingPath, fingerprint, source, access, reader } = file;
+  const { head, firstLines = head } = await asLines(file);
+  const parts = logsInFile(head, recognition, servers);
+  const needsSample = source.size > SMALL_BYTES && parts.some((part) => part.recognition.dialect.prefix);
+  const mayWrapOutputs = recognition.dialect.catalogue && parts.length > 0;
+  const opened = {
+    uri,
+    path,
+    namingPath,
+    fingerprint,
+    size: source.size,
+    ...access,
+    sample: needsSample ? head : undefined,
+    looksWrapped: looksWrapped(firstLines, recognition),
+    stated: (await dockerContainerOf(path)) ?? statedIn(head, recognition),
+    outputs: mayWrapOutputs ? wrappedOutputsIn(asOutput(file), head, parts) : undefined,
+  };
+  return recognisedLog(opened, recognition, parts, reader);
+}
+
+/** Reads the name of a container from the file that Docker keeps beside its log. */
+async function dockerContainerOf(path = ''): Promise<Stated | undefined> {
+  const config =
+    /[\da-f]{64}-json\.log/.test(path) && (await tryReadHead(join(dirname(path), 'config.v2.json')));
+  const program = /"Name":"\/([\w.-]{1,200})"/.exec(config || '')?.[1];
+  return program === undefined ? undefined : { program };
+}
+
+/** Sets the log that is read instead of this one, and does the same for each of its parts. */
+function withConvertedUri(log: LogFile, convertedUri: string | undefined): LogFile {
+  if (convertedUri === undefined) return log;
+  const parts = log.parts?.map((part) => ({
+    ...part,
+    convertedUri: convertedUri + part.uri.slice(log.uri.length),
+  }));
+  return { ...log, convertedUri, ...(parts && { parts }) };
+}
