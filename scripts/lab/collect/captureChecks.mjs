@@ -17,22 +17,23 @@ async function startOn(server, command) {
 /** Sends 1.5 Mbit/s into a link of 1 Mbit/s with a long queue, until the leader gives up on that follower. */
 async function delayPacketsTo(follower, leader) {
   const goodbyes = leader.log().split('GOODBYE').length;
-  const socket = createSocket('udp4');
+  // One socket would stop sending when its buffer is in the queue.
+  const sockets = Array.from({ length: 100 }, () => createSocket('udp4'));
   const startedAt = Date.now();
   let sentBytes = 0;
   follower.throttle('1mbit', '60s');
   const filler = setInterval(() => {
     for (; sentBytes < (Date.now() - startedAt) * 187.5; sentBytes += 1_000)
-      socket.send(Buffer.alloc(1_000), 9, follower.address);
+      sockets[(sentBytes / 1_000) % sockets.length].send(Buffer.alloc(1_000), 9, follower.address);
   }, 20);
   try {
     await leader.waitForLog('GOODBYE', goodbyes);
   } finally {
     clearInterval(filler);
-    socket.close();
+    for (const socket of sockets) socket.close();
+    await sleep(20_000);
+    follower.unthrottle();
   }
-  await sleep(20_000);
-  follower.unthrottle();
 }
 
 /** @type {typeof import('./checks.mjs').checks} */

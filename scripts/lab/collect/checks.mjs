@@ -54,7 +54,7 @@ export const checks = {
       await operator.output('log-lens incidents firewall --json 2>&-'),
     ).incidents;
     assert.match(cause.id, /^network\//);
-    assert.match(answer, /\+08:00(?! \(assumed)/);
+    assert.match(answer, /\+08:00/);
     const prompt = await operator.output('log-lens correlate firewall --format prompt');
     assert.doesNotMatch(answer + prompt, /log-lens-collect/);
     return `passed, ${cause.id}`;

@@ -216,7 +216,7 @@ add_open_logs() {
 rotation_wildcards() {
   printf '%s\n' "$arguments" | awk '
     /^[ \t]*#/ { next }
-    { sub(/[ \t\r]+$/, "") }
+    { sub(/<\/.*|[ \t\r]+$/, "") }
     sub(/.*[fF]ile([nN]ame)?Pattern(" value)?[ =">]*/, "") { sub(/["<].*/, ""); if ($0 != "") patterns[$0] = 1; next }
     { sub(/^-D|^property\.|^.*<([pP]roperty|variable) name="/, ""); name = $0; sub(/[ ="].*/, "", name) }
     { sub(/^[^ ="]*(" *value)?[ =">]*/, ""); sub(/["<].*/, ""); values[name] = $0 }
