@@ -71,14 +71,14 @@ describe('reading a collection', () => {
   });
 
   for (const [title, fields, files, expected] of [
-    ["the host's", IN_SHANGHAI, {}, /Asia\/Shanghai.*from collected\.txt/],
+    ["the host's, as an assumption", IN_SHANGHAI, {}, /Asia\/Shanghai.*assumed, because birch uses it/],
     [
       'the offset, if the name contradicts it',
       'date: 2027-01-02T10:00:00+0530\nzone: Etc/UTC\n',
       {},
-      /\+05:30.*collected/,
+      /\+05:30.*birch uses it/,
     ],
-    ["the server's own", `${IN_SHANGHAI}server-zone: Asia/Tokyo\n`, {}, /Asia\/Tokyo/],
+    ["the server's own", `${IN_SHANGHAI}server-zone: Asia/Tokyo\n`, {}, /Asia\/Tokyo.*from collected\.txt/],
     ['that of a GC log first', 'date: 2027-01-02T10:00:00+0000\n', GC_LOG, /zookeeper\.log.*\+08:00/],
   ] as const)
     it(`takes as time zone ${title}`, async () =>
@@ -86,6 +86,20 @@ describe('reading a collection', () => {
         await answer({ 'a.tar.gz': await archive('birch', { ...FOLLOWER, ...files }, fields) }, 'clocks'),
         expected,
       ));
+
+  for (const [offset, expected] of [
+    ['+00:00', /zookeeper\.log.*UTC.*lines up/],
+    ['+08:00', /zookeeper\.log.*Asia\/Shanghai/],
+  ] as const)
+    it(`checks the host's time zone against its syslog, for a JVM in ${offset}`, async () => {
+      const stamps = sample('zk-4/zookeeper.log').match(/^\d{4}-\d\d-\d\d.\d\d:\d\d:\d\d/gm)!;
+      const syslog = [stamps[0], stamps.at(-1)!].map((stamp) => {
+        const local = new Date(Date.parse(stamp.replace(' ', 'T') + offset) + 8 * 3_600_000);
+        return `${local.toISOString().slice(0, 19)}+08:00 birch systemd[1]: Started Session 1 of user ops.\n`;
+      });
+      const logs = { ...FOLLOWER, 'var/log/messages': syslog.join('') };
+      assert.match(await answer({ 'a.tar.gz': await archive('birch', logs) }, 'clocks'), expected);
+    });
 
   it('says what was unreadable, even if that was every log', async () => {
     const denied = {

@@ -85,8 +85,8 @@ export function collectedZone(log: LogFile): (ZoneSource & Pick<Clock, 'isFromHo
   const isOther = isFromOtherProgram(log);
   const name = collection && zonesOf(collection)[isOther ? 'ofHost' : 'ofServer'];
   if (!collection || name === undefined) return undefined;
-  // Applications and containers often write UTC on any host.
-  const assumed = isOther ? !dialect.isYearless : collection.gaps.some(({ kind }) => kind === 'container');
+  // A syslog has its host's time zone. A JVM may have another: from TZ, from /etc/timezone, or from before a change.
+  const assumed = isOther ? !dialect.isYearless : collection.serverZone === undefined;
   const reason = assumed
     ? t('assumed, because {0} uses it', collection.host ?? MANIFEST_NAME)
     : t('from {0}', MANIFEST_NAME);

@@ -33,7 +33,7 @@ export type ServerOfLog = ReadonlyMap<string, string>;
  * 5. The offset that the other servers' logs agree on, or else the other hosts' logs.
  * 6. This machine's time zone.
  *
- * The last three are marked as assumed. A borrowed offset gives way to UTC if the log lines up only then.
+ * The last three are marked as assumed, and so is a host's time zone for a JVM. A borrowed offset gives way to UTC if the log lines up only then.
  */
 export const clocksOf: (
   logs: readonly LogFile[],
@@ -65,10 +65,11 @@ async function findClocks(
   return clocks;
 }
 
-/** Whether a log's time zone is that of another log, and can be checked. ZooKeeper uses that of its own JVM. */
-function isBorrowed(log: LogFile, { zone, zoneSpan }: Clock): boolean {
+/** Whether a log's time zone is that of another log or of its host, and can be checked. ZooKeeper uses that of its own JVM. */
+function isBorrowed(log: LogFile, { zone, zoneSpan, isFromHost }: Clock): boolean {
   const { dialect, quoted, folds } = log;
-  if (!zoneSpan || quoted || folds || dialect.timeBase !== 'local') return false;
+  const hasLender = zoneSpan !== undefined || (isFromHost && zone.assumed);
+  if (!hasLender || quoted || folds || dialect.timeBase !== 'local') return false;
   const isPlain = !(dialect.isYearless || dialect.dayOrders || dialect.zoneAbbreviation);
   return isPlain && (isFromOtherProgram(log) || log.isOwn !== undefined || zone.assumed);
 }
