@@ -287,6 +287,51 @@ describe("Kubernetes' events", () => {
       );
   });
 
+  const array = (indent?: number): string =>
+    JSON.stringify(
+      (JSON.parse(json(...evicted)) as { items: object[] }).items.map((item) => ({
+        apiVersion: 'v1',
+        ...item,
+        metadata: {},
+      })),
+      null,
+      indent,
+    );
+  for (const [form, name, text] of [
+    [
+      'between prompts',
+      'events.json',
+      `[ops@a ~]$ kubectl get events -o json\n${json(...evicted)}\n[ops@a ~]$ `,
+    ],
+    [
+      'on one line between prompts',
+      'events.txt',
+      `$ k get ev -o json\r\n${JSON.stringify(JSON.parse(json(...evicted)))}\r\n$ exit\r\n`,
+    ],
+    ['after a warning', 'events.txt', `Warning: v1 Event is old\n${yaml(...evicted)}`],
+    ['after a comment', 'events.yaml', `# Saved on Monday\n\n${yaml(...evicted)}`],
+    ['in a code fence', 'events.txt', `\`\`\`json\n${json(...evicted)}\n\`\`\`\n`],
+    ['as an array', 'events.json', array(2)],
+    ['as an array on one line', 'events.json', array()],
+    ['as an array in YAML', 'events.yaml', dump(JSON.parse(array()))],
+  ] as const)
+    it(`give the same answer ${form}`, async () => {
+      const withoutPlaces = async (files: Files): Promise<string> =>
+        (await answer({ ...RESTARTED, ...files }, 'incidents')).replace(/events\.\w+:\d+/g, '');
+      assert.equal(
+        await withoutPlaces({ [name]: text }),
+        await withoutPlaces({ 'events.json': json(...evicted) }),
+      );
+    });
+
+  it('name the limit that an object exceeds', async () => {
+    const large = event('10:00:30', 'Pod/shop-0', 'Pulled', 'x'.repeat(5 << 20));
+    assert.match(
+      await answer({ ...RESTARTED, 'events.json': json(...evicted, large) }, 'incidents'),
+      /the object at line \d+ is larger than 4 MiB/,
+    );
+  });
+
   it('are asked for only if they are missing', async () => {
     assert.match(await answer(RESTARTED, 'incidents'), /kubectl -n prod get events,pods -o json/);
     const text = await answer({ ...RESTARTED, 'events.json': json(stops('09:00:00')) }, 'incidents');

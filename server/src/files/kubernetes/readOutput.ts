@@ -4,8 +4,8 @@ import { HEAD_BYTES } from '../../formats/detect.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { plainText, withoutMargin } from '../../log/copiedText.ts';
 import { bytesAt, yieldingSource } from '../../reading/source/byteSource.ts';
-import { eachLine } from '../../reading/text/lines.ts';
-import { ObjectListReader, objectSyntaxOf } from '../../zookeeper/kubernetes/objectLists.ts';
+import { eachLine, MAX_LINE_BYTES } from '../../reading/text/lines.ts';
+import { MAX_ITEM_LENGTH, ObjectListReader, objectSyntaxOf } from '../../zookeeper/kubernetes/objectLists.ts';
 import { endEvents, eventText, type KubernetesOutput } from '../../zookeeper/kubernetes/output.ts';
 import { TableReader } from '../../zookeeper/kubernetes/tables.ts';
 import type { Attachment } from '../attachment.ts';
@@ -38,21 +38,32 @@ export const readKubernetesOutput = cachedAsync(({ read, margin }: Attachment) =
     const output: KubernetesOutput = { events: [], pods: [] };
     if (source.size > MAX_OUTPUT_BYTES) return { ...output, problem: tooLargeText() };
     const syntax = objectSyntaxOf((await bytesAt(source, 0, HEAD_BYTES)).toString());
-    const reader = syntax
-      ? new ObjectListReader(output, syntax === 'yaml' ? await yamlParser() : undefined)
-      : new TableReader(output);
+    const objects =
+      syntax && new ObjectListReader(output, syntax.language === 'yaml' ? await yamlParser() : undefined);
+    const reader = objects ?? new TableReader(output);
     const isFull = (): boolean => output.events.length + output.pods.length >= MAX_OBJECTS;
     let line = 0;
+    let longestLine = 0;
     await eachLine(yieldingSource(source), ({ buffer, byteOffset }, start, end) => {
       if (isFull()) return;
+      longestLine = Math.max(longestLine, end - start);
       const text = Buffer.from(buffer, byteOffset + start, end - start).toString();
       const row = syntax ? text : withoutMargin(plainText(text.slice(0, MAX_ROW_LENGTH)), margin);
       reader.take(row.trimEnd(), line++);
     });
     const damagedLine = reader.finish();
-    const problem = isFull()
-      ? t('it has more than {0} events and pods', MAX_OBJECTS)
-      : damagedLine !== undefined && t('it is cut short or damaged after line {0}', damagedLine + 1);
+    const oversizedLine = objects?.oversizedLine;
+    const problem = [
+      isFull() && t('it has more than {0} events and pods', MAX_OBJECTS),
+      longestLine >= MAX_LINE_BYTES &&
+        t(
+          'it has a line of more than {0}. Save it with line breaks, as kubectl prints it',
+          mebibytes(MAX_LINE_BYTES),
+        ),
+      damagedLine !== undefined && t('it is cut short or damaged after line {0}', damagedLine + 1),
+      oversizedLine !== undefined &&
+        t('the object at line {0} is larger than {1}', oversizedLine + 1, mebibytes(MAX_ITEM_LENGTH)),
+    ].find((text) => typeof text === 'string');
     return { ...output, ...(problem && { problem }) };
   }),
 );

@@ -3,15 +3,18 @@ import { type Attachment, useAsEvidence } from '../attachment.ts';
 import { logsInDump, mayBeDump } from '../kubernetes/clusterDump.ts';
 import { MAX_OUTPUT_BYTES, tooLargeText } from '../kubernetes/readOutput.ts';
 import { withParts } from '../withParts.ts';
-import { knownFile, type Recogniser } from './candidate.ts';
+import { asLines, knownFile, type Recogniser } from './candidate.ts';
 import { recognisedLog } from './recognisedLog.ts';
 
 /** Opens Kubernetes' objects as JSON or YAML. A dump has the logs of its containers too. */
 export const kubernetesObjects: Recogniser = async (file) => {
   const { uri, name, namingPath, fingerprint, source, headBytes, reader } = file;
-  if (!headBytes.subarray(0, 200).includes('apiVersion')) return undefined;
+  if (!headBytes.includes('apiVersion')) return undefined;
   const head = headBytes.toString();
-  if (!objectSyntaxOf(head)) return undefined;
+  const syntax = objectSyntaxOf(head);
+  if (!syntax) return undefined;
+  // A transcript may go on with a log.
+  if (syntax.followsText && !mayBeDump(head) && 'found' in (await asLines(file)).verdict) return undefined;
   if (source.size > MAX_OUTPUT_BYTES) return knownFile(file, { reason: tooLargeText() });
 
   const { read } = file.access;

@@ -8,27 +8,54 @@ export const LOG_START =
 export const LOG_END = '==== END logs for container ';
 
 /** Kubernetes stores no object of more than 1.5 MB. */
-const MAX_ITEM_LENGTH = 4 << 20;
+export const MAX_ITEM_LENGTH = 4 << 20;
 
-/** Recognises the objects of Kubernetes' API by the start of a file. */
-export function objectSyntaxOf(head: string): 'json' | 'yaml' | undefined {
-  if (/^\s*\{\s*(?:"(?:kind|action)": ?"\w+",\s*)?"apiVersion": ?"[\w./]*v\d\w*",/.test(head.slice(0, 200)))
-    return /"(?:metadata|items)":/.test(head) ? 'json' : undefined;
-  const isYaml = /^\s*(?:---\s+)?(?:(?:kind|action): \w+\s+)?apiVersion: \S/.test(head.slice(0, 200));
-  return isYaml && /^(?:items|status|involvedObject):/m.test(head) ? 'yaml' : undefined;
+/** What surrounds a saved output: a comment, a code fence, a warning of kubectl, or a prompt with its command. */
+const SURROUNDING_LINE =
+  /^(?:#|```|~~~|Warning: |[WE]\d{4} |PS .{0,200}>|\[[\w.-]{1,64}@|[^\s{[]{0,200}[$%>❯](?: |$)|(?:[^\s\d{[-][^"]{0,200}?\W)?kubectl )/;
+const MAX_LEADING_LINES = 50;
+const JSON_START = /^\s*(?:\[\s*)?\{\s*(?:"(?:kind|action)": ?"\w+",\s*)?"apiVersion": ?"[\w./]*v\d\w*",/;
+const YAML_START = /^\s*(?:---\s+)?(?:- )?(?:(?:kind|action): \w+\s+)?apiVersion: \S/;
+
+export interface ObjectSyntax {
+  readonly language: 'json' | 'yaml';
+  /** Whether other text comes first, such as a prompt. */
+  readonly followsText: boolean;
 }
 
-/** Reads any number of documents, and skips the logs between them. */
+/** Recognises the objects of Kubernetes' API, or an array of them, by the start of a file. */
+export function objectSyntaxOf(head: string): ObjectSyntax | undefined {
+  const leading = head.replace(/^\uFEFF/, '').split('\n', MAX_LEADING_LINES);
+  const first = leading.findIndex((line) => line.trim() !== '' && !isSurrounding(line));
+  if (first < 0) return undefined;
+  const followsText = leading.slice(0, first).some(isSurrounding);
+  const start = leading
+    .slice(first, first + 5)
+    .join('\n')
+    .slice(0, 200);
+  if (JSON_START.test(start))
+    return /"(?:metadata|items)":/.test(head) ? { language: 'json', followsText } : undefined;
+  const fields = /^(?:---\s+)?- /.test(start)
+    ? /^ {2}(?:status|involvedObject):/m
+    : /^(?:items|status|involvedObject):/m;
+  return YAML_START.test(start) && fields.test(head) ? { language: 'yaml', followsText } : undefined;
+}
+
+const isSurrounding = (line: string): boolean => SURROUNDING_LINE.test(line.trimEnd());
+
+/** Reads any number of documents, and skips the logs and the surrounding text between them. */
 export class ObjectListReader implements OutputReader {
   readonly #output: KubernetesOutput;
   readonly #parseYaml: ((text: string) => unknown) | undefined;
   #lines: string[] = [];
   #firstLine = 0;
   #length = 0;
-  #place: 'document' | 'list' | 'after-list' | 'log' = 'document';
+  #place: 'document' | 'list' | 'array' | 'after-list' | 'log' = 'document';
   /** What each item of the current list begins with. */
   #itemStart: string | undefined;
   #damagedLine: number | undefined;
+  /** The first line of the first object that was skipped for its size. */
+  oversizedLine: number | undefined;
 
   /** Without `parseYaml`, it reads JSON. */
   constructor(output: KubernetesOutput, parseYaml?: (text: string) => unknown) {
@@ -41,7 +68,10 @@ export class ObjectListReader implements OutputReader {
       if (text.includes(LOG_END)) this.#place = 'document';
       return;
     }
-    if (this.#place === 'list') {
+    const isYamlArray =
+      this.#parseYaml && this.#place === 'document' && this.#lines.length === 0 && text.startsWith('- ');
+    if (isYamlArray) this.#beginList('array');
+    if (this.#place === 'list' || this.#place === 'array') {
       this.#itemStart ??= /^\s*[{-]/.exec(text)?.[0] ?? '-';
       const isItem = text.startsWith(this.#itemStart) && text !== '---';
       const indent = text.search(/\S/);
@@ -54,23 +84,33 @@ export class ObjectListReader implements OutputReader {
       this.#place = 'after-list';
     }
     const isLog = LOG_START.test(text);
-    if (isLog || /^(?:\{|---|apiVersion:)/.test(text)) {
+    // A comment may stand inside a YAML document.
+    const isComment = text.startsWith('#') && this.#parseYaml !== undefined;
+    const isText = !isLog && isSurrounding(text);
+    if (isLog || (isText && !isComment) || /^(?:\{|\[|---|apiVersion:)/.test(text)) {
       this.#parse();
       this.#place = isLog ? 'log' : 'document';
     }
-    if (/^(?:items:|\s{1,4}"items": \[)$/.test(text))
-      [this.#lines, this.#length, this.#place, this.#itemStart] = [[], 0, 'list', undefined];
-    else if (this.#place === 'document' && text !== '---') this.#keep(text, line);
+    if (/^(?:items:|\s{1,4}"items": \[|\[)$/.test(text)) this.#beginList('list');
+    else if (this.#place === 'document' && !isText && text !== '---') this.#keep(text, line);
   }
 
   finish(): number | undefined {
-    // A part of an item can be valid YAML, with half a name or time.
+    // A part of an item can be valid YAML, with half a name or time. Only an array in YAML has no end.
     if (this.#place === 'list' || this.#place === 'log') return this.#damagedLine ?? this.#firstLine;
     this.#parse();
     return this.#damagedLine;
   }
 
+  #beginList(place: 'list' | 'array'): void {
+    this.#lines = [];
+    this.#length = 0;
+    this.#place = place;
+    this.#itemStart = undefined;
+  }
+
   #keep(text: string, line: number): void {
+    if (this.#lines.length === 0 && text === '') return;
     if (this.#lines.length === 0) this.#firstLine = line;
     // JSON without line breaks is one line, which has a limit of its own.
     this.#length += this.#lines.length > 0 || this.#parseYaml ? text.length + 1 : 0;
@@ -81,7 +121,7 @@ export class ObjectListReader implements OutputReader {
     const [lines, first, isTooLong] = [this.#lines, this.#firstLine, this.#length > MAX_ITEM_LENGTH];
     [this.#lines, this.#length] = [[], 0];
     const text = lines.join('\n').trimEnd();
-    if (isTooLong) this.#damagedLine ??= first;
+    if (isTooLong) this.oversizedLine ??= first;
     if (isTooLong || text === '') return;
     const lineOf = (field: string, value = ''): number => {
       const wanted = this.#parseYaml ? `${field}: ${value}` : `"${field}": "${value}`;

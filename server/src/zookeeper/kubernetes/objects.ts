@@ -34,7 +34,7 @@ function listAt(object: unknown, ...path: string[]): unknown[] {
 
 /** Adds an event, a pod, or a list of them. The items of a dump have no `kind`, so their fields decide. */
 export function addObject(object: unknown, lineOf: LineOf, output: KubernetesOutput): void {
-  for (const item of [object, ...listAt(object, 'items')]) {
+  for (const item of Array.isArray(object) ? listAt(object) : [object, ...listAt(object, 'items')]) {
     const event = eventOf(item, lineOf);
     if (event) output.events.push(event);
     else if (listAt(item, 'spec', 'containers').length > 0) addPod(item, lineOf, output);
