@@ -12,9 +12,13 @@ const LOSS_SECONDS = 10;
 
 /**
  * Writes a day of five server logs with four outages, and a tcpmon backup of each host. The backups cover the
- * first `share` of the day. Needs zstd and tar. backups.d.mts explains the options.
+ * first `share` of the day. Returns the outages. Needs zstd and tar. backups.d.mts explains the options.
  */
-export function writeBackups(folder, share, { hours = 24, clients = 30, keepsLeader, isUnpacked } = {}) {
+export function writeBackups(
+  folder,
+  share,
+  { hours = 24, clients = 30, keepsLeader, isUnpacked, keepsFolder } = {},
+) {
   const outages = writeWeeks(folder, { size: 1e6, hours, files: 2, outages: 4, keepsLeader });
   const files = Math.ceil((share * hours * 3_600) / SECONDS_PER_FILE);
   for (const id of SERVERS) {
@@ -34,10 +38,11 @@ export function writeBackups(folder, share, { hours = 24, clients = 30, keepsLea
       if (isUnpacked || file === files - 1) writeFileSync(path, input);
       else execFileSync('zstd', ['-1', '-qf', '--zstd=wlog=23', '-o', `${path}.zst`], { input });
     }
-    if (isUnpacked) continue;
+    if (isUnpacked || keepsFolder) continue;
     execFileSync('tar', ['-cf', `tcpmon-db-zk-${id}.tar`, 'db'], { cwd });
     rmSync(join(cwd, 'db'), { recursive: true });
   }
+  return outages;
 }
 
 /** Lists a server's ends of the connections between the leader and its followers. */

@@ -7,6 +7,7 @@ import { cpus, loadavg, totalmem, type } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { allLogsFigures } from './allLogs.mjs';
+import { collection } from './collections.mjs';
 import { correlate } from './correlate.mjs';
 import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
@@ -56,6 +57,7 @@ const PARTS = {
   incidents: firstIncidents,
   'first-answer': firstAnswer,
   bundles,
+  collection,
   'follow-up': followUp,
   ...requestParts,
   'all-logs': ({ server, size, dir }) => allLogsFigures(server, weeksFolder({ size }, dir).folder),

@@ -238,4 +238,23 @@ describe('a correlation with compressed logs', () => {
     workspace.openBundles = [folder.uri('large.tar.gz')];
     assert.deepEqual((await ask()).logs.map(({ node }) => node).sort(), ['large', 'node3']);
   });
+
+  it('opens the archives of a collection at any size, and reports the progress', async () => {
+    const folder = new ArchiveFolder();
+    for (const name of ['collected/zk1.tar.gz', 'collected/zk2.tar.gz', 'other.tar.gz']) {
+      folder.write(
+        name,
+        await tarGz({ 'zookeeper.log': zookeeperLines(name.length + Number(name.includes('2')), 100) }),
+      );
+      truncateSync(folder.at(name), 257 << 20);
+    }
+    folder.write('collected/.log-lens', '');
+    const workspace = workspaceOf(folder);
+    const shares: number[] = [];
+    workspace.watchExtraction = () => (share) => shares.push(share);
+    const { logs } = await workspace.snapshot();
+    assert.deepEqual(logs.map(({ uri }) => /\w+(?=\.tar)/.exec(uri)?.[0]).sort(), ['zk1', 'zk2']);
+    assert.ok(shares[0]! < 1);
+    assert.equal(shares.indexOf(1), shares.length - 1);
+  });
 });

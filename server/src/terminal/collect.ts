@@ -6,7 +6,6 @@ import { ProgramError } from '../collect/program.ts';
 import { createFolder, saveNew } from '../collect/save.ts';
 import { collectHost, quoteWord, readScript } from '../collect/ssh.ts';
 import { fitToWidth } from '../features/render/wrap.ts';
-import { MAX_AUTO_BYTES } from '../files/archives/bundleDiscovery.ts';
 import { COLLECTION_MARKER } from '../protocol/collect.ts';
 import { formatDataSize } from '../protocol/dataSize.ts';
 import { visibleText } from '../protocol/visibleText.ts';
@@ -56,9 +55,7 @@ export async function collect(argv: readonly string[], print: Print, scriptPath?
         t('Collected {0} of {1} into {2}', saved, outcomes.length, args.folder),
         t('The logs are not masked, and may hold secrets. Read them before you share them.'),
       );
-      // Large archives are opened only if they are named.
-      const bytes = outcomes.reduce((sum, outcome) => sum + ('bytes' in outcome ? outcome.bytes : 0), 0);
-      const folder = quoteWord(args.folder.replace(/^-/, './-')) + (bytes > MAX_AUTO_BYTES ? '/*' : '');
+      const folder = quoteWord(args.folder.replace(/^-/, './-'));
       if (!scriptPath) await say(t('To see what happened, run:'), `  $ log-lens incidents ${folder}`);
     }
     if (controller.signal.aborted) return 130;

@@ -12,6 +12,7 @@ import type { UnreadFile } from '../protocol/unread.ts';
 import { UsageError } from './arguments.ts';
 import { displayPath, warnNow } from './display.ts';
 import { pathOnDisk } from './typedPaths.ts';
+import { reportReadProgress } from './progress.ts';
 
 /** Converts a path to a uri. The path may point into an archive: `node8.tar.gz!/var/log/zookeeper.log`. */
 export function uriOfPath(typedPath: string): string {
@@ -75,6 +76,7 @@ export async function filesUnder(path: string, bundles: Bundles): Promise<FilesU
   const inArchives = await findLogsInArchives(
     bundles,
     isNamedArchive ? { named: uris } : { named: [], others: archives },
+    { onProgress: reportReadProgress },
   );
   for (const { uri: archive, reason } of inArchives.notes)
     warnNow(t('{0}: {1}', displayPath(archive), reason));

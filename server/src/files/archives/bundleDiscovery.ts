@@ -1,15 +1,20 @@
 import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
-import { basename } from 'node:path';
+import { basename, dirname, join } from 'node:path';
+import { listsBy } from '../../log/listsBy.ts';
+import { COLLECTION_MARKER } from '../../protocol/collect.ts';
 import { BUNDLE_EXTENSION, bundleUri, type BundleLocation } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
+import { statOf } from '../../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { mebibytes, MAX_NESTED } from '../../decoders/unpack/limits.ts';
 import { chooseFiles, likeliest, MAX_FILES } from '../chooseFiles.ts';
 import { isNote, mayBeLog } from '../discover.ts';
+import { pathOfUri } from '../fileUris.ts';
 import { readingProblem, type Unusable } from '../logFile.ts';
 import { type Bundles, nestedText } from './bundles.ts';
+import { ExtractionProgress } from './extractionProgress.ts';
 import { type ArchiveListing, CannotList } from './listArchive.ts';
 
 /** The logs found in archives. */
@@ -30,7 +35,7 @@ export interface LogsInArchives {
 }
 
 /** The maximum total size of archives that are extracted without the user naming them. */
-export const MAX_AUTO_BYTES = 256 * 2 ** 20;
+const MAX_AUTO_BYTES = 256 * 2 ** 20;
 /** The maximum number of archives that are opened without the user naming them. */
 const MAX_AUTO_FILES = 2_000;
 /** Once archives have listed this many files in total, no further one is opened unless the user named it. */
@@ -39,15 +44,15 @@ const CONCURRENT_LISTINGS = 4;
 const CONCURRENT_ESTIMATES = 16;
 
 /**
- * Finds the logs in archives: in all that the user named, and in the `others` within the limits. Rejects with
- * the signal's reason.
+ * Finds the logs in archives: in all that the user named or collected, and in the `others` within the limits.
+ * Rejects with the signal's reason.
  */
 export async function findLogsInArchives(
   bundles: Bundles,
   { named, others = [] }: { readonly named: readonly string[]; readonly others?: readonly string[] },
-  control: TaskControl = {},
+  { signal, onProgress }: SearchControl = {},
 ): Promise<LogsInArchives> {
-  const requested = new Set(named);
+  const requested = new Set([...named, ...(await collectedAmong(others))]);
   const unrequested = others.filter((uri) => !requested.has(uri));
   const candidates = likeliest(unrequested, MAX_AUTO_FILES);
   const costs = await mapConcurrently(candidates, CONCURRENT_ESTIMATES, (uri) =>
@@ -61,12 +66,17 @@ export async function findLogsInArchives(
     return true;
   });
   const opened = new Set(chosen);
-  control.signal?.throwIfAborted();
-  const search: Search = { bundles, control, requested, listed: 0 };
-  const parts = await mapConcurrently([...requested, ...chosen], CONCURRENT_LISTINGS, (uri) =>
-    findLogsIn({ file: uri, inside: [] }, search),
-  );
-  control.signal?.throwIfAborted();
+  signal?.throwIfAborted();
+  const archives = [...requested, ...chosen];
+  const progress = onProgress && (await ExtractionProgress.of(archives, bundles, onProgress));
+  const search: Search = { bundles, requested, listed: 0 };
+  const parts = await mapConcurrently(archives, CONCURRENT_LISTINGS, (uri) =>
+    findLogsIn({ file: uri, inside: [] }, search, {
+      signal,
+      progress: (bytes) => progress?.report(uri, bytes),
+    }),
+  ).finally(() => progress?.end());
+  signal?.throwIfAborted();
   return {
     uris: parts.flatMap(({ uris }) => uris),
     markdown: parts.flatMap(({ markdown }) => markdown),
@@ -74,6 +84,26 @@ export async function findLogsInArchives(
     notes: parts.flatMap(({ notes }) => notes),
     notOpened: unrequested.filter((uri) => !opened.has(uri)),
   };
+}
+
+interface SearchControl extends Pick<TaskControl, 'signal'> {
+  /** Gets the share of the archives that is extracted, and 1 at the end. Not called if none has to be. */
+  readonly onProgress?: ((share: number) => void) | undefined;
+}
+
+/** Selects the archives that are beside the marker of `log-lens collect`. */
+async function collectedAmong(archives: readonly string[]): Promise<string[]> {
+  const byFolder = listsBy(
+    archives.filter((uri) => uri.endsWith('.tar.gz')),
+    (uri) => dirname(pathOfUri(uri)),
+  );
+  const collected = await mapConcurrently([...byFolder], CONCURRENT_ESTIMATES, ([folder, uris]) =>
+    statOf(join(folder, COLLECTION_MARKER)).then(
+      () => uris,
+      () => [],
+    ),
+  );
+  return collected.flat();
 }
 
 /** Describes each archive that was skipped, in whole or in part. */
@@ -113,7 +143,6 @@ type ArchiveDiscovery = Omit<LogsInArchives, 'notOpened'>;
 /** One search of archives, with the number of files that they have listed so far. */
 interface Search {
   readonly bundles: Bundles;
-  readonly control: TaskControl;
   readonly requested: ReadonlySet<string>;
   listed: number;
 }
@@ -127,8 +156,12 @@ const chooseIn = cached(async (files: ArchiveListing['files']) => {
   return { ...choice, markdown: likeliest(paths.filter(isNote).sort(), MAX_FILES) };
 });
 
-async function findLogsIn(location: BundleLocation, search: Search): Promise<ArchiveDiscovery> {
-  const { bundles, control } = search;
+async function findLogsIn(
+  location: BundleLocation,
+  search: Search,
+  control: TaskControl,
+): Promise<ArchiveDiscovery> {
+  const { bundles } = search;
   const uri = location.inside.length === 0 ? location.file : bundleUri(location);
   const none: ArchiveDiscovery = { uris: [], markdown: [], unusable: [], notes: [] };
   if (location.inside.length >= MAX_NESTED)
@@ -156,7 +189,7 @@ async function findLogsIn(location: BundleLocation, search: Search): Promise<Arc
     });
     for (const path of chosen) {
       if (mayBeLog(basename(path))) uris.push(bundleUri(inside(path)));
-      else parts.push(await findLogsIn(inside(path), search));
+      else parts.push(await findLogsIn(inside(path), search, control));
     }
     parts.push({
       ...none,
