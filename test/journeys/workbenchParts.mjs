@@ -24,11 +24,13 @@ export function workbenchParts(page, input) {
   /** The tooltip of the row under a resting pointer covers other rows, and Playwright waits for it forever. */
   const dismissTooltip = () => page.mouse.move(EMPTY_SPOT.x, EMPTY_SPOT.y);
 
-  /** Opens a view that has no row in the command palette. */
+  /** Opens one of our hidden views from the menu of the side bar. It has no row in the command palette. */
   const openUnlisted = async (name) => {
-    await input.runCommand('Open View...');
-    await input.fillInput(`view ${name}`);
-    await input.choosePickItem(name);
+    await input.runCommand('Show Incidents');
+    await page.locator('[role="tree"][aria-label="Incidents"]').waitFor();
+    await page.locator('.sidebar > .composite.title').click({ button: 'right' });
+    // A new menu ignores clicks for a moment.
+    await menuLabels.filter({ hasText: name }).first().click({ delay: 200 });
   };
 
   const viewNamed = async (name) => {
