@@ -124,10 +124,10 @@ async function checkServers(workbench) {
     await press('Control+Alt+k');
     await assertEventually(async () => {
       const labels = (await workbench.pickItems()).slice(0, 12).map(({ label }) => label.trim());
-      assert.match(labels.slice(2, 4).join(), /^server 5 → server 4: .*,server 4 → server 5: delivered/);
-      // The unusual row came with the finding, so it has its place in time.
-      assert.match(labels.slice(4, 7).join(), /^−9\.2 s.*,−1\.0 s.*,\+6\.5 s/);
-      assert.ok(labels.includes('server 1, server 2, server 3'), labels.join());
+      // The Full GC follows the verdict. The unusual row came with the finding, so it has its place in time.
+      assert.match(labels.slice(2, 6).join(), /^−9\.2 s.*,−1\.0 s.*,\+6\.5 s/);
+      assert.ok(!labels.some((label) => label.includes('→')), labels.join());
+      assert.ok(labels.includes('server 1, server 2, server 3, server 4'), labels.join());
     });
     await page.keyboard.type(typed);
     await press('Enter');

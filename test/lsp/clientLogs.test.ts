@@ -25,6 +25,8 @@ it("a decimal session id in an application's log has a hover and references", as
       client.connection.sendRequest('logLens/clientText', { texts: [line] });
     assert.equal(await isClientText('10:01:00 WARNING: Connection dropped: socket connection broken'), true);
     assert.equal(await isClientText('10:01:00 INFO Session has expired for user 7'), false);
+    assert.equal(await isClientText('10:01:00 WARN Session 0x1000a2b3c4d0001 expired for user 7'), false);
+    assert.equal(await isClientText('10:01:00 WARN Lost ZooKeeper session 0x1000a2b3c4d0001'), true);
     const locations = await client.connection.sendRequest<Location[]>('textDocument/references', {
       textDocument: { uri },
       position: { line: 0, character: 45 },

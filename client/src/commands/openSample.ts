@@ -38,7 +38,11 @@ export async function chooseSample(services: Services): Promise<void> {
 /** Shows a sample in place of any other sample, or in a new window if this one has logs. */
 export async function openSample(services: Services, sample: Sample): Promise<void> {
   const ofThisWindow = sampleOfWindow(services);
-  if (ofThisWindow && ofThisWindow !== sample) return openInWindow(services, sample, false);
+  if (ofThisWindow && ofThisWindow !== sample) {
+    // Without its sample, this window shows the user's logs.
+    const isTakenOver = !services.bundles.isOpen(archiveOf(services, ofThisWindow));
+    return openInWindow(services, sample, isTakenOver);
+  }
   for (const other of ALL_SAMPLES) if (other !== sample) await closeSample(services, other);
   const isOpen = services.bundles.isOpen(archiveOf(services, sample));
   if (!isOpen && !ofThisWindow && (await hasLogs(services))) return openInWindow(services, sample, true);

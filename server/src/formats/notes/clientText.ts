@@ -1,4 +1,4 @@
-import { clientIdsOn } from '../clients/ids.ts';
+import { hasZooKeeperId } from '../clients/ids.ts';
 import { clientReader } from '../clients/reader.ts';
 
 const MAX_LINE_LENGTH = 4_096;
@@ -8,5 +8,5 @@ export const isClientText = (text: string): boolean =>
   text.split(/\r?\n/).some((wholeLine) => {
     const line = wholeLine.slice(0, MAX_LINE_LENGTH);
     const parsed = clientReader.parseLine(line, '');
-    return (parsed !== undefined && !parsed.isAmbiguous) || clientIdsOn(line).length > 0;
+    return (parsed !== undefined && !parsed.isAmbiguous) || hasZooKeeperId(line);
   });
