@@ -83,6 +83,33 @@ describe('collecting from namespaces', needsKubectl(), () => {
   });
 });
 
+describe('the log of a pod', needsKubectl(), () => {
+  it('is a gap if it was rotated, but not if its container was quiet', async () => {
+    const hoursAgo = (hours: number): string => new Date(Date.now() - hours * 3_600_000).toISOString();
+    /** How many hours ago each started, its file begins, and its first line of the last two days is. */
+    const ages: Record<string, [number, number, number]> = {
+      whole: [5, 5, 5],
+      young: [5, 1, 1],
+      old: [90, 1, 1],
+      quiet: [90, 90, 1],
+      enough: [90, 60, 1],
+    };
+    const pods = Object.entries(ages).map(([name, [started]]) => ({
+      metadata: { name, namespace: 'shop' },
+      spec: { containers: [{ name: 'zk' }] },
+      status: { containerStatuses: [{ name: 'zk', state: { running: { startedAt: hoursAgo(started) } } }] },
+    }));
+    const logOf: Namespace['logOf'] = (name, query) =>
+      `${hoursAgo(ages[name]![query.has('sinceSeconds') ? 2 : 1])} a line\n`;
+    const { out, folder } = await collectFrom({ shop: { pods, events: [], logOf } }, ['--namespace', 'shop']);
+    assert.match(out, /first line of old\/zk\.log, young\/zk\.log is well after .*\/var\/log\/pods/);
+    assert.match(
+      readFileSync(folder.at('out/shop/old/collected.txt'), 'utf8'),
+      /^gap: rotated old\/zk\.log$/m,
+    );
+  });
+});
+
 describe('a saved event', () => {
   for (const [message, expected] of [
     [

@@ -338,6 +338,45 @@ describe("Kubernetes' events", () => {
     assert.match(text, /kubectl -n prod get pods -o json/);
     assert.doesNotMatch(text, /get events|--previous/);
   });
+
+  const lateEvents = json(event('11:50:00', 'Pod/shop-0', 'Pulled', 'Image pulled'));
+
+  it('are not asked for if an empty list was saved, or if they have expired', async () => {
+    const logs = { ...RESTARTED, 'zk-0.log': `${RESTARTED['zk-0.log']}${serverLog(1, runs('12:00:00'))}` };
+    for (const files of [
+      { ...RESTARTED, 'events.json': json() },
+      logs,
+      { ...logs, 'events.json': lateEvents },
+    ]) {
+      const text = await answer(files, 'incidents');
+      assert.match(text, /no Kubernetes event from that time/);
+      assert.doesNotMatch(text, /get events/);
+    }
+    assert.match(await answer({ ...RESTARTED, 'pods.json': json() }, 'incidents'), /get events/);
+  });
+
+  it('are named as expired only if the list is an hour newer than the outage', async () => {
+    assert.match(
+      await answer({ ...RESTARTED, 'events.json': lateEvents }, 'incidents'),
+      /Incomplete: Kubernetes' events do not reach back/,
+    );
+    const soon = json(event('10:30:00', 'Pod/shop-0', 'Pulled', 'Image pulled'));
+    assert.doesNotMatch(await answer({ ...RESTARTED, 'events.json': soon }, 'incidents'), /Incomplete/);
+  });
+
+  it("show that a pod's log was rotated after an outage", async () => {
+    const rotated = { ...RESTARTED, 'zk-1.log': serverLog(2, runs('10:04:00'), runs('10:05:00')) };
+    const podSince = (time: string): string =>
+      json({
+        metadata: { name: 'zk-1', namespace: 'prod' },
+        spec: { containers: [{ name: 'zookeeper' }] },
+        status: { containerStatuses: [{ name: 'zookeeper', state: { running: { startedAt: utc(time) } } }] },
+      });
+    const note = /The log of server 2 begins well after its container started/;
+    assert.match(await answer({ ...rotated, 'pods.json': podSince('10:00:00') }, 'incidents'), note);
+    assert.doesNotMatch(await answer({ ...rotated, 'pods.json': podSince('10:02:50') }, 'incidents'), note);
+    assert.doesNotMatch(await answer({ ...RESTARTED, 'pods.json': podSince('10:00:00') }, 'incidents'), note);
+  });
 });
 
 describe('pods that replaced others', () => {

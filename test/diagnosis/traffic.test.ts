@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { captureOf } from '../support/captureFile.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
@@ -150,5 +151,52 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
       [cause.id, trafficGap?.words],
       ['network/timeout', 'The tcpmon data of server 3 ends 15 s before the timeout.'],
     );
+  });
+
+  /** Keeps the seconds of the follower's data that `keeps` accepts. The timeout is at 0. */
+  async function gapWith(
+    keeps: (second: number) => boolean,
+    leader: Fault = retransmits,
+  ): Promise<string | undefined> {
+    const files = filesWith(leader, hearsNothing, 100);
+    const lines = String(files['zk-1/tcpmon.txt']).split(/(?<=\n)/);
+    const kept = lines.filter((line) => keeps(Number(line.split(' ').at(-1)) - TIMEOUT_AT));
+    return (await diagnose({ ...files, 'zk-1/tcpmon.txt': kept.join('') })).incidents[0]!.trafficGap?.words;
+  }
+
+  for (const [keeps, expected] of [
+    [(second) => second >= 20, 'begins only 20 s after the timeout.'],
+    [(second) => second >= -3, 'begins only 3 s before the timeout.'],
+    [(second) => second <= -12, 'ends 12 s before the timeout.'],
+    [(second) => second <= -7 || second >= 1, 'has no samples for 8 s, from 7 s before the timeout.'],
+    [
+      (second) => second % 5 === 0 && Math.abs(second + 5) >= 10,
+      'has no samples for 20 s, from 15 s before the timeout.',
+    ],
+    [
+      (second) => (second + 12) % 15 === 0,
+      'has a sample only every 15 s. The nearest earlier one is 12 s before the timeout.',
+    ],
+  ] satisfies [(second: number) => boolean, string][])
+    it(`says beside the other end's data that one end's ${expected}`, async () =>
+      assert.equal(await gapWith(keeps), `The tcpmon data of server 1 ${expected}`));
+
+  it('sees no gap in sparse samples, in a skipped second, or beside the timeout', async () => {
+    assert.equal(await gapWith((second) => (second + 4) % 5 === 0), undefined);
+    assert.equal(await gapWith((second) => second !== -4), undefined);
+    assert.equal(await gapWith((second) => second <= 0 || second > 30), undefined);
+  });
+
+  it('asks for no capture on a server that has begun one since', async () => {
+    const packets = ['10:00:00', '10:00:01'].map(
+      (time) => `${time}.000000 ${LEADER} > ${LEARNER} [P.] PING 0x1`,
+    );
+    const files = {
+      ...filesWith(retransmits, undefined, -5),
+      'zk-3/quorum.pcap': Buffer.from(captureOf(packets.join('\n'))),
+    };
+    const { cause, trafficGap } = (await diagnose(files)).incidents[0]!;
+    assert.match(trafficGap!.words, /The capture of server 3 begins only .* after the timeout/);
+    assert.match(cause.steps!.map(({ words }) => words).join(), /capture the quorum ports on server 1\./);
   });
 });

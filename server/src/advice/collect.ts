@@ -21,9 +21,15 @@ function tcpdump({ members }: Deployment, output: string): string {
   return `tcpdump -i any -s 96 -C 100 -W 5 ${output} '${ports.map((port) => `port ${port}`).join(' or ')}'`;
 }
 
-/** Leaves out the servers that already have a capture of the fault. Undefined if all have one. */
+/** Whether `collect` found a capture on a server's host, and left it there. Its gap says how to fetch it. */
+const hasCaptureOnHost = ({ logs }: Server): boolean =>
+  logs.some(({ log }) => log.collection?.gaps.some(({ kind }) => kind.startsWith('capture-')));
+
+/** Leaves out the servers that already have a capture. Undefined if all have one. */
 function withoutCapture({ capturedOn = [] }: Deployment, all: readonly Server[]): Server[] | undefined {
-  const servers = all.filter((server) => !capturedOn.some(({ node }) => node === server.node));
+  const servers = all.filter(
+    (server) => !capturedOn.some(({ node }) => node === server.node) && !hasCaptureOnHost(server),
+  );
   return servers.length > 0 || all.length === 0 ? servers : undefined;
 }
 

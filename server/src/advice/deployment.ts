@@ -23,7 +23,7 @@ export interface DeployedServer extends Installation {
 /** The state of an ensemble at the end of the logs, used to tailor advice. Any part may be unknown. */
 export interface Deployment {
   readonly members: readonly DeployedServer[];
-  /** The servers whose packet captures already cover the fault. */
+  /** The servers whose packet captures cover the fault, or go on after it. */
   readonly capturedOn?: readonly { readonly node: string }[] | undefined;
   /** Whether the available servers would still form a quorum without `servers`. Undefined if unknown. */
   hasQuorumWithout(servers: readonly Server[]): boolean | undefined;

@@ -1,6 +1,7 @@
 // The steps for servers that run in Kubernetes.
 import { t } from '@vscode/l10n';
 import type { Cluster, Server } from '../facts/cluster.ts';
+import { eventsMiss, hasEventList, outlivesEvents } from '../facts/gaps/kubernetesGaps.ts';
 import { type KnownPod, serverContainerOf } from '../facts/kubernetes/pods.ts';
 import { formatServerList, serverName } from '../facts/names.ts';
 import { peerReportOf, type ServerOutage } from '../facts/outages/outages.ts';
@@ -56,35 +57,42 @@ export function hasClaimedVolumes({ members }: Deployment): boolean {
 }
 
 /** Asks for what shows why a server's container ended, as far as that is missing and can still exist. */
-export function askWhyPodEnded(outage: ServerOutage, pod: KnownPod, { kubernetes = [] }: Cluster): Steps {
+export function askWhyPodEnded(outage: ServerOutage, pod: KnownPod, cluster: Cluster): Steps {
   const name = serverName(outage.server);
   const container = serverContainerOf(pod.described);
   const lacksLog = peerReportOf(outage) !== undefined && container?.restarts !== 0;
-  const hasEvents = kubernetes.some(({ events, pods }) =>
-    // The description of a new pod lacks the events of the one before it.
-    events.some(({ isStatus, times }) => !isStatus && (pods.length === 0 || typeof times[0] === 'number')),
-  );
-  const missing = [!hasEvents && 'events', !pod.described && 'pods'].filter(Boolean).join(',');
+  const hasEvents = hasEventList(cluster);
+  const asksForEvents = !hasEvents && !outlivesEvents(cluster, outage);
+  const missing = [asksForEvents && 'events', !pod.described && 'pods'].filter(Boolean).join(',');
   const option = container && pod.described?.containers[1] ? ` -c ${container.name}` : '';
   return [
     lacksLog && {
       text: t('Add the log of the previous container of {0}. It is gone if the pod was deleted.', name),
       command: shell`${kubectl(pod.namespace)} logs ${nameArg(pod.name)}${option} --previous > ${pod.name}-previous.log`,
     },
-    missing === ''
-      ? t(
-          "The collected events do not show what ended {0}. If this was not planned, check the kubelet's log and dmesg on its node.",
-          name,
-        )
-      : {
-          text: hasEvents
-            ? t('Add the states of the pods. They show how each container last ended.')
-            : t(
-                "If this was not planned, add Kubernetes' events now. By default, they are kept for one hour.",
-              ),
-          command: `${kubectl(pod.namespace)} get ${missing} -o json > ${missing.replace(',', '-')}.json`,
-        },
+    missing !== '' && {
+      text: asksForEvents
+        ? t("If this was not planned, add Kubernetes' events now. By default, they are kept for one hour.")
+        : t('Add the states of the pods. They show how each container last ended.'),
+      command: `${kubectl(pod.namespace)} get ${missing} -o json > ${missing.replace(',', '-')}.json`,
+    },
+    !asksForEvents && lookBeyondEvents(outage, pod, cluster),
   ];
+}
+
+/** Says where else to look, if the events are gone, or if they and the pod's state show nothing. */
+function lookBeyondEvents(outage: ServerOutage, pod: KnownPod, cluster: Cluster): string | undefined {
+  const name = serverName(outage.server);
+  if (!hasEventList(cluster) || eventsMiss(outage, cluster))
+    return t(
+      "The files have no Kubernetes event from that time. By default, events expire after one hour. If this was not planned, check the kubelet's log and dmesg on the node of {0}.",
+      name,
+    );
+  if (!pod.described) return undefined;
+  return t(
+    "The collected events do not show what ended {0}. If this was not planned, check the kubelet's log and dmesg on its node.",
+    name,
+  );
 }
 
 /** Advises what to do about pods that were deleted, if no event says why. */

@@ -3,10 +3,11 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { t } from '@vscode/l10n';
 import { isKubernetesName } from '../protocol/collect.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../protocol/units.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { formatManifest, type Gap, MANIFEST_NAME } from '../zookeeper/collection.ts';
+import { formatManifest, type Gap, MANIFEST_NAME, ROTATED_AFTER_MS } from '../zookeeper/collection.ts';
 import type { Job, Outcome } from './job.ts';
-import { type KubernetesList, logsOf, type Pod, withoutSecrets } from './pods.ts';
+import { type ContainerLog, type KubernetesList, logsOf, type Pod, withoutSecrets } from './pods.ts';
 import { outputOf, ProgramError } from './program.ts';
 import { counted, failedOutcome, saveFolder, saveNew } from './save.ts';
 
@@ -47,6 +48,8 @@ class NamespaceCopy {
   readonly #cluster: ClusterOptions;
   readonly #job: Job;
   readonly #gaps: Gap[] = [];
+  /** Those that a pod's own manifest has. */
+  readonly #gapsOfPods: Gap[] = [];
   readonly #shown = new Set<string>();
   #bytes = 0;
   /** The first request may wait for the user to sign in. */
@@ -75,10 +78,10 @@ class NamespaceCopy {
     if (errors.length > 0) throw errors[0];
     await this.#saveEvents('node-events.json', 'default', ['--field-selector=involvedObject.kind=Node']);
     await this.#saveEvents('dns-events.json', 'kube-system', [], /dns/);
-    const gaps = this.#gaps.toSorted((a, b) => (a.subject < b.subject ? -1 : 1));
+    const gaps = sorted(this.#gaps);
     const fields = { context, namespace: this.#name, ...(selector && { selector }), since: this.#job.since };
     await this.#save(MANIFEST_NAME, formatManifest(fields, gaps));
-    return { name: this.#name, bytes: this.#bytes, gaps };
+    return { name: this.#name, bytes: this.#bytes, gaps: [...gaps, ...sorted(this.#gapsOfPods)] };
   }
 
   async #savePod(pod: Pod): Promise<void> {
@@ -88,16 +91,34 @@ class NamespaceCopy {
       this.#gaps.push({ kind: 'failed', subject: name });
       return;
     }
-    const since = this.#job.since.replace(/^(\d+)d$/, (_, days: string) => `${Number(days) * 24}h`);
-    for (const { container, isPrevious, hasEnded } of logs) {
-      const file = `${name}/${container}${isPrevious ? '.previous' : ''}.log`;
-      const args = ['logs', name, `--container=${container}`, '--timestamps'];
-      if (isPrevious) args.push('--previous');
-      // As on a host, the last log of a stopped program is taken at any age.
-      if (!hasEnded) args.push(`--since=${since}`);
-      await this.#orGap(file, () => this.#save(file, onlyLog(this.#kubectl(this.#name, args))));
+    const rotated: Gap[] = [];
+    for (const log of logs) {
+      const file = `${name}/${log.container}${log.isPrevious ? '.previous' : ''}.log`;
+      const isRotated = await this.#orGap(file, () => this.#saveLog(file, name, log));
+      if (isRotated) rotated.push({ kind: 'rotated', subject: file });
     }
-    await this.#save(join(name, MANIFEST_NAME), formatManifest({ host: name }, []));
+    this.#gapsOfPods.push(...rotated);
+    await this.#save(join(name, MANIFEST_NAME), formatManifest({ host: name }, rotated));
+  }
+
+  /** Saves a container's log, and returns whether lines that were asked for seem to be in an older file. */
+  async #saveLog(file: string, pod: string, log: ContainerLog): Promise<boolean> {
+    const args = ['logs', pod, `--container=${log.container}`, '--timestamps'];
+    if (log.isPrevious) args.push('--previous');
+    // As on a host, the last log of a stopped program is taken at any age.
+    const seconds = log.hasEnded ? undefined : secondsIn(this.#job.since);
+    const wantedFrom = Date.now() - (seconds ?? Infinity) * SECOND_MS;
+    const output = this.#kubectl(this.#name, seconds ? [...args, `--since=${seconds}s`] : args);
+    let firstAt = NaN;
+    await this.#save(
+      file,
+      onlyLog(output, (start) => (firstAt = timeAtStartOf(start))),
+    );
+    if (!(firstAt > Math.max(log.startedAt, wantedFrom) + ROTATED_AFTER_MS)) return false;
+    if (log.startedAt >= wantedFrom) return true;
+    // The container may only have been quiet. Then its file begins before --since.
+    const start = await text(this.#kubectl(this.#name, [...args, '--limit-bytes=100'])).catch(() => '');
+    return timeAtStartOf(start) > wantedFrom + ROTATED_AFTER_MS;
   }
 
   /** Saves the events about the objects whose names match, and returns their number. */
@@ -157,14 +178,30 @@ class NamespaceCopy {
   }
 }
 
+const sorted = (gaps: readonly Gap[]): Gap[] => gaps.toSorted((a, b) => (a.subject < b.subject ? -1 : 1));
+
+function secondsIn(since: string): number {
+  const unitMs = { d: DAY_MS, h: HOUR_MS }[since.slice(-1)] ?? MINUTE_MS;
+  return (Number.parseInt(since, 10) * unitMs) / SECOND_MS;
+}
+
+/** Reads the time that `--timestamps` puts before a line. NaN if there is none. */
+const timeAtStartOf = (log: string): number => Date.parse(/^\d{4}-\S+/.exec(log)?.[0] ?? '');
+
 /** If a container was removed, the kubelet sends this in place of its log, and reports success. */
 const LOST_LOG = /^unable to retrieve container logs for /;
 
-async function* onlyLog(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+async function* onlyLog(
+  chunks: AsyncIterable<Buffer>,
+  onStart: (start: string) => void,
+): AsyncGenerator<Buffer> {
   let start: string | undefined;
   for await (const chunk of chunks) {
-    start ??= chunk.toString('utf8', 0, 200);
-    if (LOST_LOG.test(start)) throw new ProgramError('kubectl', 0, [start]);
+    if (start === undefined) {
+      start = chunk.toString('utf8', 0, 200);
+      if (LOST_LOG.test(start)) throw new ProgramError('kubectl', 0, [start]);
+      onStart(start);
+    }
     yield chunk;
   }
 }

@@ -4,11 +4,15 @@ export interface KubernetesList<Item> {
   readonly items: readonly Item[];
 }
 
+interface Run {
+  readonly startedAt?: string;
+}
+
 interface ContainerStatus {
   readonly name: string;
   readonly restartCount?: number;
-  readonly state?: { readonly running?: unknown; readonly waiting?: unknown };
-  readonly lastState?: { readonly terminated?: unknown };
+  readonly state?: { readonly running?: Run; readonly terminated?: Run; readonly waiting?: unknown };
+  readonly lastState?: { readonly terminated?: Run };
 }
 
 export interface Pod {
@@ -19,20 +23,37 @@ export interface Pod {
   };
 }
 
-interface ContainerLog {
+export interface ContainerLog {
   readonly container: string;
   readonly isPrevious: boolean;
   readonly hasEnded: boolean;
+  /** When its container started, in ms. NaN if that is unknown. */
+  readonly startedAt: number;
 }
 
-/** Lists a pod's logs. While a container waits to start, its only log is the previous one. */
 export const logsOf = ({ status }: Pod): ContainerLog[] =>
-  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].flatMap(
-    ({ name: container, restartCount, state, lastState }) => [
-      ...(restartCount || lastState?.terminated ? [{ container, isPrevious: true, hasEnded: true }] : []),
-      ...(state?.waiting ? [] : [{ container, isPrevious: false, hasEnded: !state?.running }]),
-    ],
-  );
+  [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])].flatMap(logsOfContainer);
+
+/** While a container waits to start, its only log is the previous one. */
+function logsOfContainer({
+  name: container,
+  restartCount,
+  state,
+  lastState,
+}: ContainerStatus): ContainerLog[] {
+  const startOf = (run: Run | undefined): number => Date.parse(run?.startedAt ?? '');
+  const logs: ContainerLog[] = [];
+  if (restartCount || lastState?.terminated)
+    logs.push({ container, isPrevious: true, hasEnded: true, startedAt: startOf(lastState?.terminated) });
+  if (!state?.waiting)
+    logs.push({
+      container,
+      isPrevious: false,
+      hasEnded: !state?.running,
+      startedAt: startOf(state?.running ?? state?.terminated),
+    });
+  return logs;
+}
 
 /** The fields of containers, probes and volumes in which people put passwords. */
 const SECRET_FIELDS = new Set([

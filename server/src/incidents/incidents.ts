@@ -5,7 +5,7 @@ import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { type Cluster, isServing } from '../facts/cluster.ts';
 import { History, historyOf } from '../facts/history/history.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
-import { noteMissingDataFiles } from '../facts/links/missingSamples.ts';
+import { noteGaps } from '../facts/gaps/noteGaps.ts';
 import { findAllOutages } from '../facts/outages/allOutages.ts';
 import { withUnloggedElection } from '../facts/outages/elections.ts';
 import { isWait } from '../facts/outages/joining.ts';
@@ -135,7 +135,7 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
   const cluster = await clusterOf(ensemble, snapshot);
   for (const note of await skippedFileNotes(snapshot)) cluster.omissions.add(note);
   const { outages, notes } = await findAllOutages(cluster);
-  await noteMissingDataFiles(cluster, outages, snapshot.nameOf);
+  await noteGaps(cluster, outages, snapshot.nameOf);
   /** The cached result for the most recently requested span. */
   let lastSpanResult: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
   const analyseSpan = async (requestedSpan: Span): Promise<ClusterIncidents> => {

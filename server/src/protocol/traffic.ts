@@ -37,13 +37,21 @@ export interface Traffic {
 export interface WithTraffic {
   /** Two entries for each connection. Those that show a fault come first. */
   traffic?: Traffic[];
-  /** Present if nothing was measured because that data ends too early. It leads to the end of the data. */
+  /** Present if the data of an end begins later, ends earlier or has a hole. It leads to the edge of that data. */
   trafficGap?: LineLocation & { words: string };
   /** Present if a logged line gives the cause, such as a GC pause or a stop. The traffic only confirms it. */
   trafficFolded?: true;
   /** The servers whose packet captures cover the time. */
   capturedOn?: ServerName[];
+  /** The servers whose captures miss the time, but go on after it. */
+  capturedLaterOn?: ServerName[];
 }
+
+/** Lists the servers on which advice need not ask for a capture. */
+export const capturingServers = ({ capturedOn = [], capturedLaterOn = [] }: WithTraffic): ServerName[] => [
+  ...capturedOn,
+  ...capturedLaterOn,
+];
 
 export type TrafficRow = LineLocation & { words: string };
 
@@ -54,9 +62,11 @@ export const directionLines = ({ traffic = [] }: WithTraffic = {}): (IncidentLin
     .filter(({ inconclusive }) => !inconclusive)
     .flatMap(({ words, lines }) => lines.map((line) => ({ ...line, words })));
 
-/** Lists the rows about the traffic: its directions, or else where the data ends. */
-export const trafficRows = (incident: WithTraffic = {}): TrafficRow[] =>
-  incident.trafficGap ? [incident.trafficGap] : directionLines(incident);
+/** Lists the rows about the traffic: its directions, and what the data misses. */
+export const trafficRows = (incident: WithTraffic = {}): TrafficRow[] => [
+  ...directionLines(incident),
+  ...(incident.trafficGap ? [incident.trafficGap] : []),
+];
 
 /** Lists those rows that a first screen shows, because the traffic decides. */
 export const openTrafficRows = (incident: WithTraffic = {}): TrafficRow[] =>

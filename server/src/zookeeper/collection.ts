@@ -1,10 +1,13 @@
 // Reads and writes `collected.txt`, in which `log-lens collect` describes a host, a pod or a namespace.
 import { t } from '@vscode/l10n';
+import { MINUTE_MS } from '../protocol/units.ts';
 
 export const MANIFEST_NAME = 'collected.txt';
 export const MANIFEST_TITLE = 'log-lens collect 1';
 /** More than the longest list of gaps needs. */
 export const MAX_MANIFEST_BYTES = 1 << 20;
+/** A container logs its first line within this time. A log that begins later has probably been rotated. */
+export const ROTATED_AFTER_MS = MINUTE_MS;
 const MAX_NAMED = 3;
 
 /** A path comes from a host, so it goes into a flag only if no shell can read more into it. */
@@ -49,6 +52,11 @@ const GAP_TEXTS = {
   failed: (names) => t('Reading failed for {0}. Collect again.', names),
   forbidden: (names) => t('The cluster denied access to {0}. Use a --context that may read that.', names),
   gone: (names) => t('The cluster no longer has {0}. Only a log platform may have a copy.', names),
+  rotated: (names) =>
+    t(
+      "The first line of {0} is well after its container's start. kubectl returns only the newest log file, and older ones may be in /var/log/pods on the pod's node.",
+      names,
+    ),
   'no-answer': (addresses) => t('The server at {0} did not answer srvr.', addresses),
   secret: (paths) => t('Left out {0}, which may hold secrets.', paths),
   more: (count) => t('{0} more gaps are not listed.', count),

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { whyTooLargeToExtract } from '../../files/archives/archivedLog.ts';
 import { cached } from '../../log/cached.ts';
 import { type Interval, shift } from '../../log/instant.ts';
 import { isQuorumPort, portOf } from '../../log/ports.ts';
@@ -7,17 +6,10 @@ import type { Cluster, Server } from '../cluster.ts';
 import { middleOf, packetVerdicts } from './packetVerdicts.ts';
 import { quorumPortsOf } from './quorumPorts.ts';
 import { readSegments } from './readSegments.ts';
+import { capturesOf, noteSkippedCaptures } from './usableCaptures.ts';
 
 /** The maximum number of suspected freezes per ensemble that are checked against packet captures. */
 const MAX_SPANS = 100;
-
-/** The packet captures of an ensemble; none if there is too much to decompress. */
-export const capturesOf = cached(({ logs, omissions }: Cluster) => {
-  const captures = logs.filter(({ log }) => log.dialect.connections?.segment);
-  if (!whyTooLargeToExtract(captures.map(({ log }) => log))) return captures;
-  omissions.add(t('The compressed packet captures are too large to analyse. Extract them first.'));
-  return [];
-});
 
 const resultCacheOf = cached((_cluster: Cluster) => new Map<string, Promise<boolean>>());
 
@@ -27,6 +19,7 @@ export async function capturesRuleOutFreeze(
   span: Interval,
   cluster: Cluster,
 ): Promise<boolean> {
+  noteSkippedCaptures(span, cluster);
   if (server.myid === undefined || capturesOf(cluster).length === 0) return false;
   const [results, key] = [resultCacheOf(cluster), `${server.myid} ${span.from} ${span.to}`];
   if (!results.has(key) && results.size < MAX_SPANS) results.set(key, findActivity(server, span, cluster));

@@ -7,9 +7,9 @@ import type { Traffic } from '../../protocol/traffic.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
 import type { ServerOutage } from '../outages/outages.ts';
-import { capturesOf } from './capturedActivity.ts';
 import { leaderLinkOf } from './leaderLink.ts';
 import { packetVerdicts } from './packetVerdicts.ts';
+import { capturesOf, noteSkippedCaptures } from './usableCaptures.ts';
 
 /** The maximum number of outages per ensemble for which packets are read. */
 const MAX_OUTAGES = 100;
@@ -20,6 +20,7 @@ const budgetOf = cached((_cluster: Cluster) => ({ outages: MAX_OUTAGES }));
 export const capturedSilences = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<PacketVerdict[]> => {
     const captures = capturesOf(cluster);
+    noteSkippedCaptures({ from: outage.from - outage.server.timeoutMs, to: outage.from }, cluster);
     if (captures.length === 0 || outage.stall) return [];
     const { leader, leaderTimeout, leaderKeptLeading, isOneOfSeveral } = leaderLinkOf(outage, cluster);
     // If the leader neither timed out on this server nor kept leading, its own outage explains this one.

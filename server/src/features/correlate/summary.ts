@@ -7,7 +7,7 @@ import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import { hostChangesText } from '../../protocol/hostChanges.ts';
 import type { PauseOrFreeze } from '../../protocol/incidents.ts';
 import { formatDelta } from '../../protocol/spans.ts';
-import { trafficRows } from '../../protocol/traffic.ts';
+import { directionLines, trafficRows } from '../../protocol/traffic.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { type OutputBlock, listSection } from '../render/blocks.ts';
 import {
@@ -61,14 +61,15 @@ export function whatHappenedBlocks(answer: Correlation, style: OutputStyle, all 
     .map(({ words, text }) => t('A pause on this server {0}: {1}.', words, text));
   const state = stateRows(answer, style);
   if (!incident && pauses.length + state.length === 0) return [];
-  // The entry itself says where the data ends.
-  const listsTraffic = incident && (incident.trafficFolded ? all : !incident.trafficGap);
+  const foldedTraffic = all ? trafficRows(incident) : [];
+  // The entry itself says what the data misses.
+  const traffic = incident?.trafficFolded ? foldedTraffic : directionLines(incident);
   return [
     { heading: t('What happened') },
     ...(pauses.length > 0 ? [{ list: pauses }] : []),
     ...(incident ? [{ entry: findingEntry({ ...incident, lines: [] }, style, '', false) }] : []),
     ...(state.length > 0 ? [{ list: state }] : []),
-    ...listSection(t('Traffic'), listsTraffic ? trafficTexts(incident, style) : []),
+    ...listSection(t('Traffic'), trafficTexts(traffic, style)),
   ];
 }
 

@@ -11,6 +11,7 @@ import { serverName } from '../../facts/names.ts';
 import { peerReportOf } from '../../facts/outages/outages.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Incident, ServerName, Step } from '../../protocol/incidents.ts';
+import { capturingServers } from '../../protocol/traffic.ts';
 import { countDropouts, isDropout } from './harm.ts';
 import {
   commonServersOf,
@@ -132,10 +133,7 @@ export async function linkSeriesSteps({ incidents, host }: LinkSeries, cluster: 
       peer &&
         pointsToNetwork(incidents) && [
           pingLargePackets(peer, server, cluster),
-          capturePackets(
-            { ...deployment, capturedOn: incidents.flatMap(({ capturedOn = [] }) => capturedOn) },
-            [server, peer],
-          ),
+          capturePackets({ ...deployment, capturedOn: incidents.flatMap(capturingServers) }, [server, peer]),
         ],
     ],
     [server],

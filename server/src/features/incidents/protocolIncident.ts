@@ -18,6 +18,7 @@ import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCau
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import type { FindingVerdict, Incident, IncidentCause, Outage } from '../../protocol/incidents.ts';
+import { capturingServers } from '../../protocol/traffic.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { leaderBeyondFailedLink } from '../findings/failedLinks.ts';
 import { decidingLine, toProtocolCause, toProtocolName } from './protocolCause.ts';
@@ -51,7 +52,7 @@ async function describeIncident(
   const afterLastRecord = primary.nextRole.startsAtLastRecord ? instant(from + 1) : from;
   const texts = incidentTexts(found, cluster);
   const measured = await incidentTraffic(found, cluster, control);
-  const { capturedOn } = measured;
+  const capturedOn = capturingServers(measured);
   const convertCause = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
     toProtocolCause(
       {

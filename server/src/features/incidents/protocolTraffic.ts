@@ -42,10 +42,7 @@ export async function incidentTraffic(
       for (const direction of directions)
         traffic.push(await describe(direction, link.timeout, cluster, control));
   const [main] = links;
-  const isOpen =
-    main?.link.timeout.waiter &&
-    !main.directions.some((way) => isFault(way) || way.sign || way.outcome === 'delivered');
-  const trafficGap = isOpen && (await dataGapOf(main));
+  const { row: trafficGap, capturedLater = [] } = main ? await dataGapOf(main, cluster) : {};
   const isFolded = (traffic.length > 0 || trafficGap) && isShownByLine(primary.cause);
   const capturedOn = [...new Set(links.flatMap(({ captured }) => captured))].map(toProtocolName);
   return {
@@ -53,6 +50,7 @@ export async function incidentTraffic(
     ...(trafficGap && { trafficGap }),
     ...(isFolded && { trafficFolded: true }),
     ...(capturedOn.length > 0 && { capturedOn }),
+    ...(capturedLater.length > 0 && { capturedLaterOn: capturedLater.map(toProtocolName) }),
   };
 }
 

@@ -30,7 +30,7 @@ export function storyOf(finding: StorySubject): StoryRow[] {
   if (lines.length === 0) return [];
   const unusualRows = ('unusual' in finding && finding.unusual) || [];
   const actions = ('precededBy' in finding && finding.precededBy) || [];
-  const hasTraffic = 'traffic' in finding && !finding.trafficGap && !finding.trafficFolded;
+  const hasTraffic = 'traffic' in finding && !finding.trafficFolded;
   const directions = hasTraffic ? directionLines(finding) : [];
   const timeOf = ({ at, line }: StoryRow): number => at ?? (line.age ? line.instant : Number.MAX_VALUE);
   const rows: StoryRow[] = [

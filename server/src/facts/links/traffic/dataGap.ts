@@ -1,62 +1,126 @@
+// Says where the tcpmon data or the capture of an end misses the timeout of a lost connection.
 import { t } from '@vscode/l10n';
-import { blockAt } from '../../../files/blockCache.ts';
-import { withDataFilesAround } from '../../../files/captures/dataFilesAround.ts';
-import { instant, stamp } from '../../../log/instant.ts';
+import type { Span } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { WithTraffic } from '../../../protocol/traffic.ts';
 import { SECOND_MS } from '../../../protocol/units.ts';
-import { blocksWhere } from '../../../reading/indexing/findBlocks.ts';
 import { nameOf } from '../../../workspace/rotation/rotation.ts';
+import type { Cluster, Server } from '../../cluster.ts';
+import { type LineMark, marksAround, samplingIntervalOf } from '../../gaps/recordedMarks.ts';
+import { findSourceGap, type SourceGap } from '../../gaps/sourceGap.ts';
 import { serverName } from '../../names.ts';
-import { maxBy } from './direction.ts';
+import { skippedCapturesOf } from '../usableCaptures.ts';
+import { isFault } from './direction.ts';
+import type { LostLink } from './lostLink.ts';
 import type { Recording } from './readCaptures.ts';
 import type { LinkTraffic } from './traffic.ts';
 
-/** tcpmon samples once a second, and its timestamps are truncated. */
-const MIN_GAP_MS = 2 * SECOND_MS;
+/** Pings come about once a second, and tcpmon truncates its timestamps. */
+const SLACK_MS = 2 * SECOND_MS;
 
-/** Finds the data of either host that ends nearest before a connection was lost. An export lacks the end of each data file. */
-export async function dataGapOf({
-  recordings,
-  link: { timeout, servers },
-}: LinkTraffic): Promise<WithTraffic['trafficGap']> {
-  const ends = [];
-  for (const recording of await withDataFilesAround(recordings, timeout)) {
+type GapRow = NonNullable<WithTraffic['trafficGap']>;
+
+/** Finds the data that misses a timeout. One row has all of it, and leads to the edge of the first. */
+export async function dataGapOf(
+  { recordings, link, directions }: LinkTraffic,
+  cluster: Cluster,
+): Promise<{ row: GapRow | undefined; capturedLater: Server[] }> {
+  const isMeasured = directions.some((way) => isFault(way) || way.sign || way.outcome === 'delivered');
+  // Data of an unknown host may be that of any server.
+  const relevant = link.timeout.waiter ? recordings.filter(({ host }) => host ?? !isMeasured) : [];
+  const rows: GapRow[] = [];
+  const capturedLater: Server[] = [];
+  for (const files of listsBy(relevant, (file) => `${file.host} ${isCapture(file)}`).values()) {
+    const [file] = files as [Recording];
+    const server = file.host && link.servers[file.host];
+    const source = server ? serverName(server) : nameOf(file.log);
     // An unreadable file is reported where it is measured.
-    const last = await lastLineBefore(timeout.to, recording).catch(() => undefined);
-    if (last) ends.push({ ...last, ...recording, isCapture: recording.log.decoded?.packets !== undefined });
+    const marks = await marksAround(files, link.timeout).catch(() => []);
+    const row = isCapture(file)
+      ? captureRow(withSkipped(marks, file, link, cluster), source, link.timeout)
+      : tcpmonRow(marks, source, link.timeout, isMeasured);
+    if (!row) continue;
+    rows.push(row);
+    if (server && isCapture(file) && marks.some(({ at }) => at > link.timeout.to)) capturedLater.push(server);
   }
-  const early = [...listsBy(ends, ({ host, isCapture }) => `${host} ${isCapture}`).values()]
-    .flatMap((own) => maxBy(own, ({ at }) => at) ?? [])
-    .filter(({ at }) => timeout.to - at > MIN_GAP_MS);
-  const nearest = maxBy(early, ({ at }) => at);
-  if (!nearest) return undefined;
-  const { log, line, at, host, isCapture } = nearest;
-  const source = host ? serverName(servers[host]) : nameOf(log);
-  const gap = formatDuration(timeout.to - at);
-  const words = isCapture
-    ? t('The capture of {0} ends {1} before the timeout.', source, gap)
-    : t('The tcpmon data of {0} ends {1} before the timeout.', source, gap);
-  return { uri: log.uri, line, words };
+  const [first] = rows;
+  const words = rows.map((row) => row.words).join(' ');
+  return { row: first && { uri: first.uri, line: first.line, words }, capturedLater };
 }
 
-async function lastLineBefore(
-  at: number,
-  { log, clock }: Recording,
-): Promise<{ at: number; line: number } | undefined> {
-  const limit = clock.toStamp(instant(at));
-  if ((log.compressed?.firstStamp ?? limit) > limit) return undefined;
-  const timeIndex = await log.timeIndex();
-  const { range, max, lines, count } = timeIndex;
-  // A capture that goes on later may only have had nothing to record.
-  if (log.decoded?.packets) return range && { at: clock.toInstant(range.max), line: (lines[count] ?? 1) - 1 };
-  const index = maxBy(
-    blocksWhere(timeIndex, (min) => min <= limit),
-    (block) => Math.min(limit, max[block] ?? 0),
+const isCapture = ({ log }: Recording): boolean => log.decoded?.packets !== undefined;
+
+/** Adds the starts of a host's captures that were not decompressed. Empty if one of them may have the timeout. */
+function withSkipped(
+  marks: readonly LineMark[],
+  { host }: Recording,
+  { servers, timeout }: LostLink,
+  cluster: Cluster,
+): LineMark[] {
+  const node = host && servers[host].node;
+  const skipped = skippedCapturesOf(cluster).filter(
+    ({ log }) => !node || cluster.ensemble.memberOf(log.uri)?.node.name === node,
   );
-  if (index === undefined) return undefined;
-  const { stamps, headerLines, firstLine } = (await blockAt(log, index)).block;
-  const last = Math.max(...stamps.filter((time) => time <= limit));
-  return { at: clock.toInstant(stamp(last)), line: firstLine + (headerLines[stamps.lastIndexOf(last)] ?? 0) };
+  if (skipped.some(({ span }) => span.from <= timeout.to && span.to >= timeout.from)) return [];
+  const starts = skipped.map(({ log, span }) => ({ at: span.from, uri: log.uri, line: 0 }));
+  return [...marks, ...starts].sort((a, b) => a.at - b.at);
 }
+
+function tcpmonRow(
+  marks: readonly LineMark[],
+  source: string,
+  timeout: Span,
+  isMeasured: boolean,
+): GapRow | undefined {
+  const intervalMs = samplingIntervalOf(marks);
+  const gap = findSourceGap(marks, timeout, Math.max(SLACK_MS, 1.5 * intervalMs));
+  if (gap) return { ...edgeOf(gap), words: tcpmonText(gap, source, timeout) };
+  const last = marks.findLast(({ at }) => at <= timeout.to);
+  // Sparse samples matter if none is in the timeout, or if nothing else was measured.
+  if (!last || last.at >= (isMeasured ? timeout.from : timeout.to - SLACK_MS)) return undefined;
+  const words = t(
+    'The tcpmon data of {0} has a sample only every {1}. The nearest earlier one is {2}.',
+    source,
+    formatDuration(intervalMs),
+    distanceText(last, timeout),
+  );
+  return { ...last, words };
+}
+
+function tcpmonText(gap: SourceGap, source: string, timeout: Span): string {
+  if (gap.kind === 'begins-later')
+    return t('The tcpmon data of {0} begins only {1}.', source, distanceText(gap.next, timeout));
+  const last = distanceText(gap.last, timeout);
+  if (gap.kind === 'ends-earlier') return t('The tcpmon data of {0} ends {1}.', source, last);
+  return t(
+    'The tcpmon data of {0} has no samples for {1}, from {2}.',
+    source,
+    formatDuration(gap.next.at - gap.last.at),
+    last,
+  );
+}
+
+function captureRow(marks: readonly LineMark[], source: string, timeout: Span): GapRow | undefined {
+  const gap = findSourceGap(marks, timeout, SLACK_MS);
+  if (!gap) return undefined;
+  const edge = edgeOf(gap);
+  if (gap.kind === 'begins-later')
+    return {
+      ...edge,
+      words: t('The capture of {0} begins only {1}.', source, distanceText(gap.next, timeout)),
+    };
+  const last = distanceText(gap.last, timeout);
+  if (gap.kind === 'ends-earlier') return { ...edge, words: t('The capture of {0} ends {1}.', source, last) };
+  // A host that receives nothing has nothing to record, until it closes the connection at the timeout.
+  if (gap.next.at <= timeout.to + SLACK_MS) return undefined;
+  const length = formatDuration(gap.next.at - gap.last.at);
+  return { ...edge, words: t('The capture of {0} has no packets for {1}, from {2}.', source, length, last) };
+}
+
+const edgeOf = (gap: SourceGap<LineMark>): LineMark => (gap.kind === 'begins-later' ? gap.next : gap.last);
+
+const distanceText = ({ at }: Pick<LineMark, 'at'>, { to }: Span): string =>
+  at <= to
+    ? t('{0} before the timeout', formatDuration(to - at))
+    : t('{0} after the timeout', formatDuration(at - to));

@@ -8,7 +8,7 @@ import type { Cluster, Server } from '../../cluster.ts';
 import { asEvidence, type Evidence } from '../../evidence.ts';
 import { serverName } from '../../names.ts';
 import type { ServerOutage } from '../../outages/outages.ts';
-import { capturesOf } from '../capturedActivity.ts';
+import { capturesOf } from '../usableCaptures.ts';
 import { type ByEnd, byEnd, ENDS, isFault, type Measurement, otherEnd, type Reading } from './direction.ts';
 import { measureCaptures } from './fromCaptures.ts';
 import { measureSamples } from './fromSamples.ts';
