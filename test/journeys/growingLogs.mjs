@@ -24,31 +24,29 @@ export async function replayInAllViews(open, folder, hasWorkspace) {
   await workbench.runCommand('Show Timeline');
   await waitForTab('Timeline');
   await workbench.runCommand('New Editor Group to the Right');
-  await workbench.clickTreeRow('Incidents', 'Files');
-  await (await frameWith(page, '#page')).getByRole('link', { name: 'Summary' }).click();
-  const [timeline, summary] = [
-    await frameWith(page, '#stage'),
-    await frameWith(page, 'nav a:text("Unusual")'),
-  ];
+  // Without a finding, this row opens the summary.
+  await workbench.clickTreeRow('Incidents', 'Scope and caveats');
+  const timeline = await frameWith(page, '#stage');
+  const summary = await frameWith(page, '#page');
   await workbench.runCommand('Focus First Editor Group');
   await waitForTab('All Logs');
   await workbench.press('Control+End');
 
   const cursorText = async () => workbench.lineText((await workbench.cursorPosition()).line);
-  const viewsAgreeOn = (count) =>
+  const viewsAgreeOn = (count, latestFinding) =>
     assertEventually(async () => {
       const renew = page.locator('.statusbar-item', { hasText: 'Read up to' });
       if (await renew.isVisible()) await renew.click({ timeout: 1_000 }).catch(() => undefined);
       assert.match(await page.locator('.sidebar').innerText(), count);
-      assert.match(await summary.locator('main').innerText(), count);
+      assert.match(await summary.locator('main').innerText(), latestFinding);
       assert.match(await timeline.locator('#announcement').innerText(), count);
       assert.equal(await renew.isVisible(), false);
     });
-  await viewsAgreeOn(/No incident/);
+  await viewsAgreeOn(/No incident/, /No incident/);
 
   replay.until('50:00');
   await assertEventually(async () => assert.match(await cursorText(), /^17:(?:49:5|50:00)/));
-  await viewsAgreeOn(/1 incident/);
+  await viewsAgreeOn(/1 incident/, /Full GC/);
   assert.equal((await workbench.activeTab()).name, 'All Logs');
   await screenshot('following');
 
@@ -64,7 +62,7 @@ export async function replayInAllViews(open, folder, hasWorkspace) {
   ];
   const before = await place();
   replay.until('50:45');
-  await viewsAgreeOn(/2 incidents/);
+  await viewsAgreeOn(/2 incidents/, /packet loss/);
   await assertEventually(async () => assert.deepEqual(await place(), before));
   await find(workbench, '-- Incident 2');
   await workbench.press('ArrowDown');

@@ -109,6 +109,7 @@ export default async (open) => {
 
   // A counted row opens its lines.
   await workbench.clickTreeRow('Incidents', 'Summary');
+  await workbench.webview().locator('summary', { hasText: 'Log lines' }).click();
   await workbench.webview().getByRole('link', { name: 'Link to a follower timed out' }).click();
   await eventually(workbench.activeTab, (tab) => tab?.name === 'All Logs', 'All Logs');
   await eventually(

@@ -41,9 +41,8 @@ async function findRoot(workbench) {
   await webview.locator('.overview a').first().click();
   await webview.locator('.story tr', { hasText: ROOT }).getByRole('rowheader', { name: 'before' }).waitFor();
   await workbench.screenshot('unusual-on-incident');
-  await webview.getByRole('link', { name: 'Summary' }).click();
 
-  await webview.getByRole('link', { name: 'Unusual', exact: true }).click();
+  await workbench.clickTreeRow('Incidents', 'Unusual');
   await webview.getByRole('heading', { name: 'Unusual before and during the trouble' }).waitFor();
   await assertEventually(async () => assert.ok(await root.evaluate(isInView), 'the root is in view'));
   assert.doesNotMatch(await webview.locator('main').innerText(), /Invalid user|SMART|receipt/);
