@@ -10,7 +10,7 @@ export default async (open) => {
   await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents · 5 servers'), 'the badge');
   assert.deepEqual(await workbench.notifications(), []);
   assert.doesNotMatch(await workbench.statusBarText(), /incident/);
-  await page.locator('.activitybar .action-label[aria-label^="Log Lens"]').click();
+  await page.locator('.activitybar .action-item:has([aria-label^="Log Lens"])').click();
   await page.locator('[role="tree"][aria-label="Incidents"]').waitFor();
 
   const rows = await eventually(

@@ -26,7 +26,7 @@ export default async (open) => {
 async function findRoot(workbench) {
   const { page } = workbench;
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.locator('.activitybar .action-label[aria-label*="Log Lens"]').click();
+  await page.locator('.activitybar .action-item:has([aria-label^="Log Lens"])').click();
   await eventually(
     () => workbench.tree('Incidents'),
     (rows) => rows.some(({ label }) => label === 'Unusual'),
