@@ -26,7 +26,9 @@ it('measures a fault in compressed captures, however large those of other times 
       writeFileSync(`${path}.gz`, gzipSync(capture));
       writeFileSync(path.replace(/0$/, '1.gz'), largeLaterFile(capture));
     }
-    const { out } = await runCli(['incidents', folder, '--no-cache']);
-    assert.match(out, /packets delayed by up to/);
-    assert.doesNotMatch(out, /captures are too large/);
+    for (const command of [['incidents'], ['correlate', '--at', '17:06:40']]) {
+      const { out, err } = await runCli([...command, folder, '--no-cache']);
+      assert.match(out, /packets delayed by up to/);
+      assert.doesNotMatch(out + err, /Incomplete|too large/);
+    }
   }));

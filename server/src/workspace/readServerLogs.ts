@@ -1,3 +1,4 @@
+import { withoutLargeCaptures } from '../files/captures/largeCaptures.ts';
 import type { LogFile } from '../files/logFile.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -20,7 +21,7 @@ export async function readServerLogs(
 ): Promise<void> {
   const { context } = snapshot;
   const logs = distinctFiles(
-    withinDecompressionLimit(snapshot.logs, context.limits?.maxDecompressedBytes),
+    withinDecompressionLimit(withoutLargeCaptures(snapshot.logs), context.limits?.maxDecompressedBytes),
     await findCopies(snapshot),
   );
   // Roles are read from the whole of an overlapping log.

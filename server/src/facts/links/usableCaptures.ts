@@ -1,6 +1,6 @@
 // Chooses the captures to analyse. Of large compressed ones, only those around a trouble are decompressed.
 import { t } from '@vscode/l10n';
-import { whyTooLargeToExtract } from '../../files/archives/archivedLog.ts';
+import { largeCapturesAmong } from '../../files/captures/largeCaptures.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -24,11 +24,12 @@ const allCapturesOf = ({ logs }: Cluster): DatedLog[] =>
 /** The compressed captures that are not analysed. */
 export const skippedCapturesOf = cached((cluster: Cluster): RotatedCapture[] => {
   const captures = allCapturesOf(cluster);
-  if (!whyTooLargeToExtract(captures.map(({ log }) => log))) return [];
+  const large = largeCapturesAmong(captures.map(({ log }) => log));
+  if (large.size === 0) return [];
   const troubles = cluster.servers
     .flatMap((server) => server.troubles)
     .filter(({ category }) => /^(?:lea(?:rn|d)er-|paused)/.test(category));
-  const compressed = withSpans(captures).filter(({ log }) => log.compressed && !log.compressed.isUnpacked());
+  const compressed = withSpans(captures).filter(({ log }) => large.has(log));
   let bytesLeft = MAX_DECOMPRESSED_BYTES;
   return compressed
     .sort((a, b) => b.span.from - a.span.from)

@@ -28,8 +28,13 @@ const USUAL_SESSION_TIMEOUT_MS = 40_000;
 /** Only this many of a session's latest disruptions are described. */
 const MAX_DISRUPTIONS = 50;
 
-/** Whether the logs can be analysed at once. Raw tcpmon data does not count, because little of it is read. */
+/** Whether the logs can be searched at once. Raw tcpmon data and captures do not count, because no search reads them. */
 export const isSmallEnoughToAnalyse = ({ logs }: Snapshot, maxBytes = MAX_ANALYSED_BYTES): boolean =>
+  logs.reduce((sum, { size, decoded }) => sum + ((decoded?.samples ?? decoded?.packets) ? 0 : size), 0) <=
+  maxBytes;
+
+/** The first analysis also has to index the captures. */
+const isQuickToAnalyse = ({ logs }: Snapshot, maxBytes: number): boolean =>
   logs.reduce((sum, { size, decoded }) => sum + (decoded?.samples ? 0 : size), 0) <= maxBytes;
 
 /**
@@ -44,8 +49,7 @@ export async function incidentsAround(
   const snapshot = all.forLog(uri);
   if (snapshot.knownEnsembles.length > 1) return undefined;
   return (
-    incidentsIfReady(snapshot) ??
-    (isSmallEnoughToAnalyse(snapshot, maxBytes) ? findIncidents(snapshot) : undefined)
+    incidentsIfReady(snapshot) ?? (isQuickToAnalyse(snapshot, maxBytes) ? findIncidents(snapshot) : undefined)
   );
 }
 

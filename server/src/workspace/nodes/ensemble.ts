@@ -1,4 +1,5 @@
 import { orBackupUri } from '../../files/captures/dataFileUris.ts';
+import { isCapture } from '../../files/captures/largeCaptures.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { areSame } from '../../log/cached.ts';
 import { type Clock, clockErrorNotes } from '../../log/clock.ts';
@@ -170,12 +171,12 @@ export async function ensembleOf(
   };
 }
 
-/** Drops the logs that are still compressed, if their total size exceeds the limit. */
+/** Drops the logs that are still compressed, if their total size exceeds the limit. Captures have their own. */
 export function withinDecompressionLimit(
   logs: readonly LogFile[],
   maxDecompressedBytes = Infinity,
 ): readonly LogFile[] {
-  const isPacked = ({ compressed }: LogFile): boolean => compressed?.isUnpacked() === false;
+  const isPacked = (log: LogFile): boolean => log.compressed?.isUnpacked() === false && !isCapture(log);
   const bytes = logs.filter(isPacked).reduce((sum, { size }) => sum + size, 0);
   return bytes <= maxDecompressedBytes ? logs : logs.filter((log) => !isPacked(log));
 }

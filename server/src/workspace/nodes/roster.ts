@@ -3,6 +3,7 @@ import { basename, dirname, join, sep } from 'node:path';
 import type { Bundles } from '../../files/archives/bundles.ts';
 import type { Attachment } from '../../files/attachment.ts';
 import { recordingOf } from '../../files/captures/dataFilesAround.ts';
+import { withoutLargeCaptures } from '../../files/captures/largeCaptures.ts';
 import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import { isPlaceholder, type LogFile, readingProblem, type Unusable } from '../../files/logFile.ts';
 import type { LogReader } from '../../files/logReader.ts';
@@ -100,7 +101,7 @@ export async function rosterOf(
   const factsByLog = new Map<string, LogFacts>();
   const notes: string[] = [];
   // Transaction logs say nothing about servers, and their files are far larger than their content.
-  const relevantLogs = logs.filter(
+  const relevantLogs = withoutLargeCaptures(logs).filter(
     ({ dialect }) => !dialect.describesState && !dialect.sessions?.isTransactionLog,
   );
   const total = relevantLogs.reduce((sum, { size }) => sum + size, 0);

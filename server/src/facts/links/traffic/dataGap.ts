@@ -1,5 +1,6 @@
 // Says where the tcpmon data or the capture of an end misses the timeout of a lost connection.
 import { t } from '@vscode/l10n';
+import { isCapture } from '../../../files/captures/largeCaptures.ts';
 import type { Span } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
@@ -31,25 +32,24 @@ export async function dataGapOf(
   const relevant = link.timeout.waiter ? recordings.filter(({ host }) => host ?? !isMeasured) : [];
   const rows: GapRow[] = [];
   const capturedLater: Server[] = [];
-  for (const files of listsBy(relevant, (file) => `${file.host} ${isCapture(file)}`).values()) {
+  for (const files of listsBy(relevant, (file) => `${file.host} ${isCapture(file.log)}`).values()) {
     const [file] = files as [Recording];
     const server = file.host && link.servers[file.host];
     const source = server ? serverName(server) : nameOf(file.log);
     // An unreadable file is reported where it is measured.
     const marks = await marksAround(files, link.timeout).catch(() => []);
-    const row = isCapture(file)
+    const row = isCapture(file.log)
       ? captureRow(withSkipped(marks, file, link, cluster), source, link.timeout)
       : tcpmonRow(marks, source, link.timeout, isMeasured);
     if (!row) continue;
     rows.push(row);
-    if (server && isCapture(file) && marks.some(({ at }) => at > link.timeout.to)) capturedLater.push(server);
+    if (server && isCapture(file.log) && marks.some(({ at }) => at > link.timeout.to))
+      capturedLater.push(server);
   }
   const [first] = rows;
   const words = rows.map((row) => row.words).join(' ');
   return { row: first && { uri: first.uri, line: first.line, words }, capturedLater };
 }
-
-const isCapture = ({ log }: Recording): boolean => log.decoded?.packets !== undefined;
 
 /** Adds the starts of a host's captures that were not decompressed. Empty if one of them may have the timeout. */
 function withSkipped(
