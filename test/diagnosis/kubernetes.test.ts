@@ -312,6 +312,11 @@ describe("Kubernetes' events", () => {
     ['after a comment', 'events.yaml', `# Saved on Monday\n\n${yaml(...evicted)}`],
     ['in a code fence', 'events.txt', `\`\`\`json\n${json(...evicted)}\n\`\`\`\n`],
     ['as an array', 'events.json', array(2)],
+    [
+      'as an array with a comment and an empty line',
+      'events.json',
+      `// Saved\n${array(2).replace('[', '[\n ')}`,
+    ],
     ['as an array on one line', 'events.json', array()],
     ['as an array in YAML', 'events.yaml', dump(JSON.parse(array()))],
   ] as const)

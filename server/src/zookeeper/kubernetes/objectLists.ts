@@ -12,7 +12,7 @@ export const MAX_ITEM_LENGTH = 4 << 20;
 
 /** What surrounds a saved output: a comment, a code fence, a warning of kubectl, or a prompt with its command. */
 const SURROUNDING_LINE =
-  /^(?:#|```|~~~|Warning: |[WE]\d{4} |PS .{0,200}>|\[[\w.-]{1,64}@|[^\s{[]{0,200}[$%>❯](?: |$)|(?:[^\s\d{[-][^"]{0,200}?\W)?kubectl )/;
+  /^(?:#|\/\/|```|~~~|Warning: |[WE]\d{4} |PS .{0,200}>|\[[\w.-]{1,64}@|[^\s{[]{0,200}[$%>❯](?: |$)|(?:[^\s\d{[-][^"]{0,200}?\W)?kubectl )/;
 const MAX_LEADING_LINES = 50;
 const JSON_START = /^\s*(?:\[\s*)?\{\s*(?:"(?:kind|action)": ?"\w+",\s*)?"apiVersion": ?"[\w./]*v\d\w*",/;
 const YAML_START = /^\s*(?:---\s+)?(?:- )?(?:(?:kind|action): \w+\s+)?apiVersion: \S/;
@@ -72,6 +72,7 @@ export class ObjectListReader implements OutputReader {
       this.#parseYaml && this.#place === 'document' && this.#lines.length === 0 && text.startsWith('- ');
     if (isYamlArray) this.#beginList('array');
     if (this.#place === 'list' || this.#place === 'array') {
+      if (text === '' && this.#itemStart === undefined) return;
       this.#itemStart ??= /^\s*[{-]/.exec(text)?.[0] ?? '-';
       const isItem = text.startsWith(this.#itemStart) && text !== '---';
       const indent = text.search(/\S/);
