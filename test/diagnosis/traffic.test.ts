@@ -184,6 +184,7 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
   it('sees no gap in sparse samples, in a skipped second, or beside the timeout', async () => {
     assert.equal(await gapWith((second) => (second + 4) % 5 === 0), undefined);
     assert.equal(await gapWith((second) => second !== -4), undefined);
+    assert.equal(await gapWith((second) => (second + 4) % 5 === 0 && (second < 0 || second > 40)), undefined);
     assert.equal(await gapWith((second) => second <= 0 || second > 30), undefined);
   });
 

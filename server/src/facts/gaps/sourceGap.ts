@@ -26,8 +26,10 @@ export function findSourceGap<SourceMark extends Mark>(
   for (let index = 0; index <= marks.length; index++) {
     const last = marks[index - 1];
     const next = marks[index];
-    const silentMs = (next?.at ?? to) - (last?.at ?? from);
-    const missedMs = Math.min(to, next?.at ?? to) - Math.max(from, last?.at ?? from);
+    // What comes after the moment does not count: an export of one socket falls silent when that closes.
+    const until = Math.min(to, next?.at ?? to);
+    const silentMs = until - (last?.at ?? from);
+    const missedMs = until - Math.max(from, last?.at ?? from);
     const beginsAfterIt = !last && next !== undefined && next.at > to;
     if ((silentMs <= maxSilenceMs && !beginsAfterIt) || missedMs <= longestMs) continue;
     longest = gapBetween(last, next);
