@@ -169,6 +169,7 @@ async function checkTabs(workbench, leaderLine) {
   await workbench.goToLine(leaderLine);
 
   await correlate(workbench);
+  await waitUntilReadable(workbench, '12.8713889 secs', 1);
   await workbench.press('Escape');
   await eventually(workbench.editorGroups, (groups) => groups.length === 1, 'the preview to close');
   await showTab(1, FOLLOWER);
@@ -176,8 +177,11 @@ async function checkTabs(workbench, leaderLine) {
   await showTab(0, LEADER);
 
   await correlate(workbench);
-  await workbench.press('Enter');
   await waitUntilReadable(workbench, '12.8713889 secs', 1);
+  await workbench.press('Enter');
+  await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
+  await workbench.waitUntilStill();
+  await waitForActive(workbench, GC_LOG);
   await showTab(1, FOLLOWER);
   await waitUntilReadable(workbench, FOLLOWER_LINE, 0);
   await workbench.waitUntilStill();
