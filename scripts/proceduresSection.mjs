@@ -10,7 +10,7 @@ import { restart } from '../server/src/advice/restart.ts';
 import { flatSteps } from '../server/src/advice/step.ts';
 import { stepText } from '../server/src/protocol/steps.ts';
 
-const servers = [1, 2, 3].map((myid) => ({ myid, node: `zk-${myid}`, logs: ['zookeeper.log'], gcLogs: [] }));
+const servers = [1, 2, 3].map((myid) => ({ myid, node: `zk-${myid}`, logs: [{ log: {} }], gcLogs: [] }));
 const server1 = servers.slice(0, 1);
 
 /** Builds a deployment of three servers. Each state is `leader`, `up`, or `out` for unavailable. */
