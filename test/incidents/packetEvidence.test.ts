@@ -43,7 +43,8 @@ it('the sample incident is explained by its GC pause, its packets and its transa
     /What happened\n +ZooKeeper kept its quorum\.\n +Server 4 paused for 15\.7 s \(Full GC\)/,
   );
   assert.match(out, /GC\(66\) Pause Full.*server 4 paused for 15\.7 s · zk-4\/gc\.log:201/);
-  assert.match(out, /server 5 → server 4: 34 packets acknowledged, no reply in time/);
+  const unfolded = await runCli(['correlate', '.', '--at', 'zk-5/zookeeper.log:286', '--all'], { cwd });
+  assert.match(unfolded.out, /server 5 → server 4: 34 packets acknowledged, no reply in time/);
   const session = await runCli(['session', '0x400021d7c6d0000', '.'], { cwd });
   assert.match(session.out, /version-2\/log\.100000001:118/);
 });
