@@ -42,11 +42,14 @@ export default async (open) => {
 async function openFromIncident(workbench, step) {
   const { page } = workbench;
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.locator('.activitybar .action-label[aria-label*="Log Lens"]').click();
+  await page.locator('.activitybar .action-item:has([aria-label^="Log Lens"])').click();
   // VS Code drops a click on a row that is still being redrawn.
   await eventually(
     async () => {
-      await page.locator('.monaco-list-row', { hasText: /#1$/ }).click();
+      await page
+        .locator('.monaco-list-row', { hasText: /^server 1 · / })
+        .first()
+        .click();
       return page
         .locator('iframe.webview')
         .first()
