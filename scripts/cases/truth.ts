@@ -11,6 +11,7 @@ import { checkNoWrites, checkServing, checkStarts } from './checks/states.ts';
 import { checkTraffic } from './checks/traffic.ts';
 import { checkTrigger } from './checks/trigger.ts';
 import { checkFindings, checkText } from './checks/wording.ts';
+import { secondWordings } from './checks/oneWording.ts';
 import type { Invocation, Product } from './product.ts';
 
 /** The checks by name. The first parameter of each documents its fields. */
@@ -81,5 +82,7 @@ export async function judge({ checks }: Truth, product: Product): Promise<Failed
       reasons: [...new Set(failures.map(({ reason }) => reason))],
     });
   }
-  return failed;
+  const reasons = await secondWordings(product).catch((error: unknown) => [String(error)]);
+  product.takeRuns();
+  return reasons.length > 0 ? [...failed, { check: 'wording', verdict: 'false', reasons }] : failed;
 }

@@ -11,6 +11,7 @@ import {
 } from '../../client/src/views/incidents/labels.ts';
 import { pageBar } from '../../client/src/views/page/document.ts';
 import { subjectOf } from '../../client/src/views/page/subjects.ts';
+import { describedBy, withHeadline } from '../../server/src/incidents/statements.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../server/src/protocol/incidents.ts';
 import { type PageTarget, pageTargetOf } from '../../server/src/protocol/page.ts';
 import { inChinese } from '../support/inChinese.ts';
@@ -19,6 +20,7 @@ const at = (time: string): number => Date.parse(`2023-10-25T${time}+08:00`);
 const log = 'file:///logs/zk-9/zookeeper.log';
 
 const pause: Incident = {
+  findingType: 'incident',
   label: 'Full GC',
   subject: 'server 8',
   from: at('14:17:38.214'),
@@ -41,7 +43,7 @@ const pause: Incident = {
   ],
   noWritesMs: 0,
   sessionsExpired: 1,
-  words: 'Server 8 paused for 12.9 s (Full GC).',
+  ...describedBy(withHeadline(['Server 8 paused for 12.9 s (Full GC).'])),
   title: 'Full GC 12.9 s · server 8',
   effect: '1 of 5 down · quorum kept',
   lines: [
@@ -113,6 +115,8 @@ describe('the rows of the Incidents view', () => {
       lines: [],
     }));
     const recurrence = {
+      findingType: 'recurrence' as const,
+      sentences: [],
       cause: pause.cause,
       incidents: [0, 2, 3],
       example: 0,
@@ -138,6 +142,7 @@ describe('the rows of the Incidents view', () => {
     const series = {
       words: 'Server 8 dropped out 4 times.',
       cause: pause.cause,
+      statements: [],
       harm: 'recurring' as const,
       incidents: [0, 1, 2, 3],
       recurrence: 0,
@@ -336,6 +341,8 @@ describe('the incident page', () => {
   it('of a problem links to the logs around it, unless its lines have no time', () => {
     const { ensemble, from, to, cause, words, lines } = pause;
     const dated = {
+      findingType: 'problem' as const,
+      statements: pause.statements,
       ensemble,
       from,
       to,

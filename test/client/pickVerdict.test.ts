@@ -10,7 +10,14 @@ import {
   withAssumedZone,
 } from '../../client/src/views/pickLines.ts';
 import { verdictRows } from '../../client/src/views/pickVerdict.ts';
-import type { Correlation, Incident, LogHits, UnusualRow } from '../../server/src/protocol/index.ts';
+import { verdictFrom } from '../../server/src/incidents/statements.ts';
+import type {
+  Correlation,
+  Statement,
+  Incident,
+  LogHits,
+  UnusualRow,
+} from '../../server/src/protocol/index.ts';
 
 const zone = { name: 'UTC', reason: '', assumed: false };
 const AT = 1_000_000;
@@ -51,14 +58,17 @@ const answerWith = (more: Partial<Correlation>): Correlation =>
 
 const COMMAND = 'iptables chain=INPUT protocol=tcp source=10.0.0.0/28 destination_port=2181 jump=DROP';
 const action = lineAt(5, -9_000, COMMAND);
-const findingWith = (writes: 'yes' | 'no', words: string): Incident =>
+const statedAs = (statements: Statement[]) => ({ statements, verdict: verdictFrom(statements) });
+const findingWith = (writes: 'yes' | 'no', text: string): Incident =>
   ({
     cause: { id: 'client/cut-off' },
     lines: [],
     outages: [],
     title: 'Client cut off',
-    effect: writes === 'yes' ? 'quorum kept · rejoined after 9 s' : 'quorum lost · no writes for 9 s',
-    verdict: { state: { writes, words }, headline: 'The shop was cut off.' },
+    ...statedAs([
+      { role: 'headline', text: 'The shop was cut off.' },
+      { role: 'state', text, writes, isContext: true },
+    ]),
     precededBy: [
       { words: `It began 2 s after Ansible ran “${COMMAND}” on shop-1.`, hosts: ['shop-1'], lines: [action] },
     ],
@@ -67,16 +77,13 @@ const findingWith = (writes: 'yes' | 'no', words: string): Incident =>
 describe('the verdict in the pick', () => {
   const incident = findingWith('yes', 'ZooKeeper kept its quorum.');
 
-  it('has a row for each statement, and a second line for the end of a long one', () =>
+  it('has a row for each statement, and the command of a long action below it', () =>
     assert.deepEqual(
       verdictRows(answerWith({ incident })).map(({ text, rest, description }) => [text, rest ?? description]),
       [
         ['ZooKeeper kept its quorum.', 'The leader was server 2.'],
-        ['The shop was cut off.', 'rejoined after 9 s'],
-        [
-          'It began 2 s after Ansible ran “iptables chain=INPUT protocol=tcp',
-          'source=10.0.0.0/28 destination_port=2181 jump=DROP” on shop-1.',
-        ],
+        ['The shop was cut off.', ''],
+        [`It began 2 s after Ansible ran “${COMMAND}” on shop-1.`, COMMAND],
       ],
     ));
 
@@ -88,15 +95,35 @@ describe('the verdict in the pick', () => {
     assert.equal(headline?.description, '');
   });
 
-  it('does not repeat what became of the session', () => {
-    const beside = (headline: string): string | undefined =>
-      verdictRows(
-        answerWith({
-          incident: { ...incident, effect: 'session survived', verdict: { headline, words: '' } },
-        }),
-      )[1]?.description;
-    assert.equal(beside('The shop lost its connection (session kept).'), '');
-    assert.equal(beside('The shop was cut off.'), 'session survived');
+  const rowsOf = (...statements: Statement[]): string[][] =>
+    verdictRows(answerWith({ incident: { ...incident, precededBy: [], ...statedAs(statements) } })).map(
+      ({ text, rest, description }) => [text, rest ?? description],
+    );
+
+  it("begins with a server's outage if the quorum was kept, and has its impact beside it", () =>
+    assert.deepEqual(
+      rowsOf(
+        { role: 'headline', text: 'Server 4 paused.' },
+        { role: 'impact', text: 'Server 4 rejoined.' },
+        { role: 'state', text: 'ZooKeeper kept its quorum.', writes: 'yes' },
+      ),
+      [
+        ['Server 4 paused.', 'Server 4 rejoined.'],
+        ['ZooKeeper kept its quorum.', 'The leader was server 2.'],
+      ],
+    ));
+
+  it('breaks a long statement only at a colon', () => {
+    const lost = 'indexer-558984c754-4db9j lost its connection (session kept)';
+    const firstRow = (text: string): string[] | undefined => rowsOf({ role: 'headline', text })[0];
+    assert.deepEqual(firstRow(`${lost}: the ensemble had no quorum.`), [
+      `${lost}:`,
+      'the ensemble had no quorum.',
+    ]);
+    assert.deepEqual(firstRow(`${lost} as the ensemble had no quorum.`), [
+      `${lost} as the ensemble had no quorum.`,
+      '',
+    ]);
   });
 
   it('leaves the line of the action out of the list', () => {

@@ -43,7 +43,7 @@ describe('peers that refuse connections', () => {
   it('are probably down if their logs have ended, and then prove no quorum', () =>
     checkDiagnosis('ended/peers-down', restarted(), {
       ...expected,
-      words: /not running on servers 2 and 3(?!.*quorum was kept)/,
+      words: /not running on servers 2 and 3(?!.*(?:quorum was kept|kept its quorum))/,
       fix: /Start servers 2 and 3/,
     }));
 

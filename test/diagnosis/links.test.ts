@@ -343,7 +343,9 @@ describe('the warnings that are already reported as a problem', () => {
       ...[1, 2, 3].map((second) => `10:01:0${second} WARN RateLogger: Message: ${exceeded}`),
     ];
     return (
-      await runCli(['incidents', '.', '--zone', 'UTC'], { cwd: new LogFolder(ensemble({ 3: lines })).path })
+      await runCli(['incidents', '.', '--zone', 'UTC', '--all'], {
+        cwd: new LogFolder(ensemble({ 3: lines })).path,
+      })
     ).out;
   };
 

@@ -75,7 +75,10 @@ async function checkQuorum(expected: 'kept' | 'lost', files: Files): Promise<voi
     [expected === 'kept' ? ['follower-lost', false] : ['quorum-lost', true]],
     incidents.map(({ words }) => words).join('\n'),
   );
-  assert.match(incidents[0]?.words ?? '', new RegExp(`The quorum was ${expected}`));
+  assert.match(
+    incidents[0]?.words ?? '',
+    expected === 'kept' ? /ZooKeeper kept its quorum/ : /The quorum was lost/,
+  );
   const states = (await nodesOf(files)).cluster.stretches.slice(1).map(({ state }) => state);
   assert.equal(states.includes('no-quorum'), expected === 'lost', states.join());
 }
@@ -320,7 +323,7 @@ ${runs('10:05:00')}`;
     await checkDiagnosis('config-mismatch/standalone', splitBrain, { ...expected, certainty: 'proven' });
     const [incident] = (await diagnose(splitBrain)).incidents;
     assert.equal(incident?.open, true);
-    assert.match(incident.words, /still runs standalone when the logs end\. The quorum was kept/);
+    assert.match(incident.words, /still runs standalone when the logs end\. ZooKeeper kept its quorum/);
   });
 
   it('is a possible split brain if only its own log is available', () =>

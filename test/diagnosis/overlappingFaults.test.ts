@@ -51,7 +51,7 @@ describe('a follower that stays unavailable for an unknown reason', () => {
   const impactIn = async (files: Files): Promise<string> =>
     JSON.stringify((await diagnose(files)).incidents[0]);
 
-  it('is reported with "quorum was kept at first" if writes stop later', async () => {
+  it('is reported with "kept its quorum at first" if writes stop later', async () => {
     const restarted = [starts('10:00:00'), follows('10:00:02'), runs('10:01:58'), starts('10:02:00')];
     assert.match(
       await impactIn({
@@ -59,11 +59,11 @@ describe('a follower that stays unavailable for an unknown reason', () => {
         'zk-2/zookeeper.log': serverLog(2, ...restarted, waitsForVotes, runs('10:05:00')),
         'zk-3/zookeeper.log': (stillOut['zk-3/zookeeper.log'] ?? '').replace(/.*10:05:00.*\n?/, ''),
       }),
-      /The quorum was kept at first\./,
+      /ZooKeeper kept its quorum at first\./,
     );
   });
 
-  it('is reported with "quorum was kept at first" also if its log ends with its exit', async () => {
+  it('is reported with "kept its quorum at first" also if its log ends with its exit', async () => {
     const exits = ['10:01:00 ERROR ServiceUtils: Exiting JVM with code 14'];
     const files = ensemble({
       2: [runs('10:01:58'), starts('10:02:20'), follows('10:02:22')],
@@ -76,12 +76,12 @@ describe('a follower that stays unavailable for an unknown reason', () => {
     const exited = serverLog(1, starts('10:00:00'), follows('10:00:02'), ...exits);
     assert.match(
       await impactIn({ ...files, 'zk-1/zookeeper.log': exited }),
-      /The quorum was kept at first\./,
+      /ZooKeeper kept its quorum at first\./,
     );
   });
 
-  it('is reported with "quorum was kept" if the other servers keep running', async () =>
-    assert.match(await impactIn(stillOut), /The quorum was kept\./));
+  it('is reported with "kept its quorum" if the other servers keep running', async () =>
+    assert.match(await impactIn(stillOut), /ZooKeeper kept its quorum\./));
 });
 
 describe('an internal error of a follower', () => {
@@ -195,7 +195,7 @@ describe('a server whose log ends with its exit', () => {
   it('is assumed to be still down if the leader steps down when another follower stops', async () =>
     assert.match(
       await describeLaterStop('10:03:01 INFO QuorumPeer: LOOKING', leads('10:03:22', 2)),
-      /Server 1 was already down\..*The quorum was lost/,
+      /while server 1 was down.*The quorum was lost/,
     ));
 
   it('is not assumed to be down if the leader keeps leading', async () =>

@@ -320,7 +320,7 @@ describe('servers whose logs are silent together', () => {
       {
         certainty: 'likely',
         servers: [1],
-        words: /^Server 1 probably .* The quorum was kept/,
+        words: /^Server 1 probably .* ZooKeeper kept its quorum/,
         evidence: /srvr/,
       },
     ));

@@ -193,7 +193,7 @@ java.lang.OutOfMemoryError: unable to create native thread: possibly out of memo
     const { words, cause } = await onlyIncident(ensemble({ 1: waiting }));
     assert.match(
       words,
-      /^Server 1 found no leader, although server 3 was the leader\. Before that, it stopped or crashed\./,
+      /^Server 1 found no leader, although server 3 was the leader\. Before that, server 1 stopped or crashed\./,
     );
     assert.doesNotMatch(cause.fix ?? '', /start server 1/i);
   });

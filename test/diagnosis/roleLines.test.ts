@@ -55,7 +55,7 @@ describe('a grep of role changes', () => {
       ...joins('10:05:00'),
     ]);
     assert.deepEqual(await findingsIn(files), [
-      `unknown/election: Server 1 looked for a leader. It rejoined after 5 min 1 s. ${REST}`,
+      `unknown/election: Server 1 looked for a leader. Server 1 rejoined after 5 min 1 s. ${REST}`,
     ]);
   });
 
@@ -63,7 +63,7 @@ describe('a grep of role changes', () => {
     const start = [role('09:00:00', 'LOOKING'), role('09:00:01', 'FOLLOWING')];
     const files = logsOf([...start, role('10:00:00', 'LOOKING'), role('10:00:26', 'FOLLOWING')]);
     assert.deepEqual(await findingsIn(files), [
-      `unknown/election: Server 1 looked for a leader. It was outside the quorum for at least 26 s. ${REST}`,
+      `unknown/election: Server 1 looked for a leader. Server 1 was outside the quorum for at least 26 s. ${REST}`,
     ]);
   });
 
@@ -140,6 +140,6 @@ describe('role lines among others', () => {
 it('does not say that a server did not join if it then joined', async () => {
   const waits = '09:00:01 INFO FastLeaderElection: Notification time out: 400';
   const [finding = ''] = await findingsIn(logsOf([waits, state('09:00:05.100', 'following - broadcast')]));
-  assert.match(finding, /It joined after/);
+  assert.match(finding, /Server \d+ joined after/);
   assert.doesNotMatch(finding, /did not join/);
 });

@@ -155,8 +155,11 @@ describe('the counted log lines', () => {
         (_, index) => `${timeAt(60_000 + 10 * index)} ${OF_SERVERS['too-many-connections']?.[1](0)}`,
       ),
     });
-    assert.match(await textOf(files), /\nToo many connections \| ≥ 5\d{3} /);
-    assert.match(await textOf(files, '--from', '2026-03-02T10:01:50Z'), /\nToo many connections \| 1000 /);
+    assert.match(await textOf(files, '--all'), /\nToo many connections \| ≥ 5\d{3} /);
+    assert.match(
+      await textOf(files, '--all', '--from', '2026-03-02T10:01:50Z'),
+      /\nToo many connections \| 1000 /,
+    );
   });
 });
 
@@ -194,8 +197,9 @@ ${hour}:00:02 INFO NIOServerCnxnFactory: binding to port 0.0.0.0/0.0.0.0:2181`;
     );
     assert.match(text, /\nLast line \| servers 1 and 2: 10:05:00 \(follower\)/);
     assert.match(text, /\nFindings .*\n.*fsync.* \| 4× \|.* #\d \| server 1\n\n/);
+    assert.doesNotMatch(text, /^Log lines/m);
     assert.match(
-      text,
+      await textOf(followers(4), '--all'),
       /\nSlow fsync \| 4 \| 10:01:00 \| 10:04:00 \| 15 s \| server 1 \| zk-1.zookeeper.log:18\n/,
     );
   });

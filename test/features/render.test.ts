@@ -16,6 +16,8 @@ import { asMarkdown } from '../../server/src/features/render/markdown.ts';
 import { maskedNote } from '../../server/src/features/render/secrets.ts';
 import { asText } from '../../server/src/features/render/text.ts';
 import { reportPageOf, reportTicketOf } from '../../server/src/features/report/page.ts';
+import { asBrief, asStatements, describedBy, withHeadline } from '../../server/src/incidents/statements.ts';
+import type { Description } from '../../server/src/protocol/statements.ts';
 import { serverCountText } from '../../server/src/protocol/index.ts';
 import type {
   Incident,
@@ -42,7 +44,11 @@ const cause: IncidentCause = {
   fix: 'Check the server.N lines in zoo.cfg, and DNS on that host. In Kubernetes, the headless service needs “publishNotReadyAddresses: true”.',
 };
 
+const described = (headline: string, ...impact: string[]): Description =>
+  describedBy([...withHeadline([headline]), ...asBrief(asStatements('impact', ...impact))]);
+
 const incident: Incident = {
+  findingType: 'incident',
   from: AT,
   to: AT + 35_000,
   kind: 'follower-lost',
@@ -53,8 +59,7 @@ const incident: Incident = {
   outages: [],
   noWritesMs: 0,
   sessionsExpired: 0,
-  words: 'Server 1 cannot resolve its peers. It rejoined after 35 s. The quorum was kept.',
-  impact: ['It rejoined after 35 s.', 'The quorum was kept.'],
+  ...described('Server 1 cannot resolve its peers.', 'It rejoined after 35 s.', 'ZooKeeper kept its quorum.'),
   title: 'DNS · server 1',
   label: 'DNS',
   effect: 'quorum kept · rejoined after 35 s',
@@ -64,13 +69,13 @@ const incident: Incident = {
 };
 
 const problem: Problem = {
+  findingType: 'problem',
   ensemble: 'west',
   from: AT,
   to: AT + 60_000,
   count: 67,
   cause: { ...cause, id: 'connection-limit/per-host', fix: 'Raise maxClientCnxns.' },
-  words: 'Server 1 refused 67 connections.',
-  brief: ['Server 1 refused 67 connections.'],
+  ...described('Server 1 refused 67 connections.'),
   title: 'Too many connections',
   label: 'Too many connections',
   lines: [{ ...location, instant: AT, text: 'Too many connections' }],
@@ -107,7 +112,9 @@ const recurrenceOf = (count: number): Recurrence => ({
   incidents: Array.from({ length: count }, (_, index) => index),
   example: 2,
   title: `Full GC · server 1 · ${count}×`,
+  findingType: 'recurrence',
   words: `Server 1 paused ${count} times.`,
+  sentences: [`Server 1 paused ${count} times.`],
   inCommon: [],
   ruledOut: [],
 });
@@ -155,10 +162,10 @@ describe('incidents in a terminal', () => {
       `1 incident · 1 problem · 3 servers · times in UTC
 
 Server 1 refused 67 connections.
-Server 1 cannot resolve its peers. It rejoined after 35 s. The quorum was kept.
+Server 1 cannot resolve its peers. It rejoined after 35 s. ZooKeeper kept its quorum.
 
 1. 2024-03-05 02:47:21.000 UTC  Server 1 cannot resolve its peers.
-   Impact      It rejoined after 35 s. The quorum was kept.
+   Impact      It rejoined after 35 s. ZooKeeper kept its quorum.
    Evidence    02:47:21  zk-1/zookeeper.log:428  16×  no such host
    What to do  Check the server.N lines in zoo.cfg, and DNS on that host. In Kubernetes, the headless service needs
                “publishNotReadyAddresses: true”.
@@ -196,8 +203,8 @@ Problems
     const lines = [
       { ...location, instant: AT, level: 'INFO', title: 'server 1 dropped out', text: 'LOOKING' },
     ];
-    const words = 'Server 1 dropped out. Cause unknown.';
-    assert.match(textOf({ incidents: [{ ...incident, words, lines }] }), / {2}LOOKING\n/);
+    const texts = describedBy(withHeadline(['Server 1 dropped out.', 'Cause unknown.']));
+    assert.match(textOf({ incidents: [{ ...incident, ...texts, lines }] }), / {2}LOOKING\n/);
   });
 
   it("quote the command of an operator's change without repeating its host", () => {
@@ -282,19 +289,16 @@ describe('a report', () => {
     reportPageOf(reportOf({ incidents }), String).title;
 
   it('has the first sentence of the summary as its title, and the others below it', () => {
-    const words = 'Server 1 was cut off. No writes were possible for 2 s.';
     const lost = paused(2, 5_000, {
       cause: { ...cause, id: 'network/packet-loss' },
       noWritesMs: 2_000,
-      words,
-      brief: ['Server 1 was cut off.', 'No writes were possible for 2 s.'],
-      impact: ['No writes were possible for 2 s.'],
+      ...described('Server 1 was cut off.', 'No writes were possible for 2 s.'),
     });
     assert.equal(titleOf(), 'No incident found');
     assert.equal(titleOf(paused(1, 9_000), lost), 'Server 1 was cut off');
     assert.match(
       asMarkdown(reportPageOf(reportOf({ incidents: [paused(1, 9_000), lost] }), String)),
-      /- Full GC 5 s · server 1\. No writes were possible for 2 s\./,
+      /- Incident 2\. No writes were possible for 2 s\./,
     );
   });
 
@@ -400,7 +404,7 @@ describe('hostile log text in any field', () => {
       const text = `${hostile} OBEY`;
       const sentence = `It logged “${text.replaceAll(/[“”]/g, '"')}”.`;
       const texts = {
-        words: sentence,
+        ...described(sentence),
         title: sentence,
         lines: [{ ...location, instant: AT, title: sentence, text }],
       };
@@ -417,6 +421,7 @@ describe('hostile log text in any field', () => {
               ...recurrenceOf(1),
               example: 0,
               words: sentence,
+              sentences: [sentence],
               title: sentence,
               inCommon: [{ words: sentence, at: location }],
             },

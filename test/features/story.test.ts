@@ -6,6 +6,12 @@ import { findingPage } from '../../server/src/features/page/findingPage.ts';
 import { htmlBody } from '../../server/src/features/render/html.ts';
 import { findingEntry, outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
 import { storyOf } from '../../server/src/features/render/story.ts';
+import {
+  asStatements,
+  describedBy,
+  verdictFrom,
+  withHeadline,
+} from '../../server/src/incidents/statements.ts';
 import type { Incident, Problem } from '../../server/src/protocol/incidents.ts';
 import type { Report } from '../../server/src/protocol/report.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -24,6 +30,14 @@ let sample: Promise<Report> | undefined;
 
 const sampleIncident = async (index: number): Promise<Incident> =>
   (await (sample ??= reportOn('samples/recorded/incident'))).incidents[index] ?? assert.fail('no incident');
+
+/** The JSON of a report lacks the statements that a page is laid out from. */
+const pageIncident = async (): Promise<Incident> => ({
+  ...(await sampleIncident(0)),
+  findingType: 'incident',
+  ...describedBy([...withHeadline(['Server 4 paused.']), ...asStatements('impact', 'Server 4 rejoined.')]),
+  verdict: verdictFrom(withHeadline(['Server 4 paused.'])),
+});
 
 const rowsOf = (finding: Incident | Problem): string[] =>
   storyOf(finding).map(({ role, line }) => `${role}: ${line.title ?? line.text}`);
@@ -97,14 +111,14 @@ describe('the story of a finding', () => {
 
   it('shortens the usual folders in a link, and keeps them in a report', async () => {
     const style = outputStyleFor('UTC', () => 'zk1.tar.gz!/var/log/zookeeper/server.log');
-    const page = findingPage(findingEntry(await sampleIncident(0), style), 'today', []);
+    const page = findingPage(findingEntry(await pageIncident(), style), 'today', []);
     const links = { toLocation: () => '#', toCopy: () => '#', toPage: () => '#' };
     assert.match(htmlBody(page, links), /<code>zk1\.tar\.gz!\/…\/server\.log:\d/);
     assert.doesNotMatch(htmlBody(page), /…\/server/);
   });
 
   it('comes before the advice on a page, and below all of its draft', async () => {
-    const entry = findingEntry(await sampleIncident(0), outputStyleFor('UTC', String));
+    const entry = findingEntry(await pageIncident(), outputStyleFor('UTC', String));
     const page = htmlBody(findingPage(entry, 'today', []));
     const draft = htmlBody(findingPage(entry, 'today', [], true));
     assert.match(page, /Impact[^]*class="story"[^]*What to do/);

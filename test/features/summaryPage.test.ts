@@ -3,14 +3,15 @@ import { describe, it } from 'node:test';
 import { recurrencePage, summaryPage } from '../../server/src/features/page/summaryPage.ts';
 import { htmlBody } from '../../server/src/features/render/html.ts';
 import { outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
-import { diagnose, follows, runs, starts } from '../support/diagnosis.ts';
+import type { Statement } from '../../server/src/protocol/statements.ts';
+import { answerForViews, follows, runs, starts } from '../support/diagnosis.ts';
 import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';
 
 const NOTES = { 'notes.md': notesWithCommand(2_000, 'Upgrade', 'rpm -Uvh zookeeper.rpm') };
 const RESTART = [runs(timeAt(3_000)), starts(timeAt(3_002)), follows(timeAt(3_004))];
 
 async function pageFor(lines: readonly string[]): Promise<string> {
-  const answer = await diagnose({ ...logsWith(lines, 3_600), ...NOTES });
+  const answer = await answerForViews({ ...logsWith(lines, 3_600), ...NOTES });
   const page = summaryPage(
     answer,
     'UTC',
@@ -29,7 +30,7 @@ describe('the summary page', () => {
   });
 
   it('begins a long answer with a sentence, also if that finding gets no advice there', async () => {
-    const answer = await diagnose(logsWith([...[400, 1_100].map(dropsOut), ...RESTART], 3_600));
+    const answer = await answerForViews(logsWith([...[400, 1_100].map(dropsOut), ...RESTART], 3_600));
     const stop = answer.summary.find(({ incidents }) => incidents.includes(2)) ?? assert.fail();
     const long = { ...answer, incidents: [...answer.incidents, ...answer.incidents], summary: [stop] };
     const [, first] = summaryPage(long, 'UTC', outputStyleFor('UTC', String)).blocks;
@@ -39,22 +40,24 @@ describe('the summary page', () => {
   });
 
   it('begins with the verdict of a single occurrence, and says nothing twice', async () => {
-    const answer = await diagnose(logsWith(RESTART, 3_600));
-    const [incident] = answer.incidents;
-    const state = { writes: 'yes', words: 'ZooKeeper kept its quorum.' } as const;
-    const verdict = {
-      state,
-      headline: 'It stopped.',
-      words: `${state.words} It stopped. It began after a job.`,
-    };
-    const entry = {
-      ...(answer.summary[0] ?? assert.fail()),
-      sentences: ['It stopped.', 'The quorum was kept.', 'It rejoined.'],
-    };
-    const stated = { ...answer, summary: [entry], incidents: [{ ...(incident ?? assert.fail()), verdict }] };
-    const [, first] = summaryPage(stated, 'UTC', outputStyleFor('UTC', String)).blocks;
+    const answer = await answerForViews(logsWith(RESTART, 3_600));
+    const statements: Statement[] = [
+      { role: 'headline', text: 'It stopped.' },
+      { role: 'impact', text: 'It rejoined.' },
+      { role: 'state', text: 'ZooKeeper kept its quorum.', writes: 'yes' },
+      { role: 'before', text: 'It began after a job.' },
+    ];
+    const entry = { ...(answer.summary[0] ?? assert.fail()), statements };
+    const [, first] = summaryPage(
+      { ...answer, summary: [entry] },
+      'UTC',
+      outputStyleFor('UTC', String),
+    ).blocks;
     const [row] = first && 'overview' in first ? first.overview : [];
-    assert.deepEqual([row?.title, row?.text], [verdict.words, 'It rejoined.']);
+    assert.deepEqual(
+      [row?.lead, row?.text],
+      [['It stopped.', 'It began after a job.'], 'ZooKeeper kept its quorum. It rejoined.'],
+    );
   });
 
   it('names a change that did not help below the recurrence', async () =>
@@ -72,7 +75,7 @@ describe('the summary page', () => {
 
 describe('the page of a recurrence', () => {
   it('links the number of each incident, and no number of the date after them', async () => {
-    const answer = await diagnose(logsWith([400, 1_100, 1_400].map(dropsOut), 3_600));
+    const answer = await answerForViews(logsWith([400, 1_100, 1_400].map(dropsOut), 3_600));
     const style = outputStyleFor('UTC', (uri) => uri);
     const links = { toLocation: () => undefined, toCopy: () => '#', toPage: ({ is }: { is: string }) => is };
     const html = htmlBody(recurrencePage(answer, 0, style), links);

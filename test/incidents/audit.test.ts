@@ -143,7 +143,7 @@ const CASES: Record<Name, readonly [Files, Corruption]> = {
     both(cause({ id: 'ended/start-failed' }), (all) =>
       all.findings.problems.push({
         ...firstIncident(all),
-        brief: [],
+        findingType: 'problem',
         count: 1,
         from: at('10:10:00'),
         to: at('10:10:01'),

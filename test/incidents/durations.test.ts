@@ -99,7 +99,7 @@ describe('The length of an incident', () => {
       follows(`10:01:${second + 1}`),
     ]);
     const { words } = await onlyIncident(ensemble({ 1: flaps }));
-    assert.match(words, /dropped out 3 times in 21\.3 s\..* It was out for 3\.9 s in total\./);
+    assert.match(words, /dropped out 3 times in 21\.3 s\..* Server \d+ was out for 3\.9 s in total\./);
   });
 
   it('is a lower bound if writes are still impossible when the logs end', async () => {

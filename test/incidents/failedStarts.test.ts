@@ -30,10 +30,10 @@ it('counts failed starts, and shows their reason and log line', async () => {
 
 it('reports a lost quorum if a server freezes while another is already down', async () => {
   const incidents = await outputOf('incidents');
-  assert.match(incidents, /05:24:44.* The quorum was kept at first/);
+  assert.match(incidents, /05:24:44.* ZooKeeper kept its quorum at first/);
   assert.match(
     incidents,
-    /Server 2 probably paused or froze .*\. Server 3 stepped down as leader\. Server 1 was already down\..* The quorum was lost/,
+    /Server 2 probably paused or froze .* while server 1 was down.*\. Server 3 stepped down as leader\..* The quorum was lost/,
   );
 });
 

@@ -45,8 +45,8 @@ describe('the analysis of a single log', () => {
     assert.equal(
       await incidentsFrom(join(SAMPLE, 'zk-9-node-143', 'zookeeper.log')),
       `
-14:17:38 Server 8 stopped responding to server 9, which timed out after 10 s. It rejoined after about 13 s. The quorum was kept. Cause unknown.
-14:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. It rejoined after about 13 s. The quorum was kept. Cause unknown.
+14:17:38 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown.
+14:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown.
 No log found for servers 2, 3, 7 and 8. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );
@@ -62,8 +62,8 @@ No log found for servers 2, 3, 7 and 8. Outages there are inferred from the othe
     assert.equal(
       await incidentsFrom(new LogFolder({ ...paused, ...leader }).path, '+08:00'),
       `
-06:17:38 Server 8 paused for 12.9 s (Full GC). It rejoined after 12.9 s. The quorum was kept.
-06:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. It rejoined after about 13 s. The quorum was kept. Cause unknown.
+06:17:38 Server 8 paused for 12.9 s (Full GC). Server 8 rejoined as soon as it resumed. ZooKeeper kept its quorum.
+06:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown.
 No log found for servers 2, 3, 7 and 8. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );
@@ -121,7 +121,7 @@ No log found for servers 3 and 4. Outages there are inferred from the other logs
     assert.equal(
       await incidentsFrom(join(folder.path, 'alone')),
       `
-10:00:50 Server 2 lost the connection to server 3, which remained the leader. It rejoined after at least 3 s. The quorum was kept. Cause unknown.
+10:00:50 Server 2 lost the connection to server 3, which remained the leader. Server 2 rejoined after at least 3 s. ZooKeeper kept its quorum. Cause unknown.
 No log found for server 3. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );
@@ -157,7 +157,7 @@ No outage of server 2 found between 2026-12-18 10:00:00.000 UTC and 2026-12-18 1
     assert.equal(
       await incidentsFrom(folder.path),
       `
-10:03:00 Server 4 probably stopped or crashed. It was outside the quorum for at least 20 s. The quorum was kept.
+10:03:00 Server 4 probably stopped or crashed. Server 4 was outside the quorum for at least 20 s. ZooKeeper kept its quorum.
 No log found for servers 3 and 4. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );

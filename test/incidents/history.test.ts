@@ -60,7 +60,7 @@ describe("the leader's log", () => {
     runs('10:05:00'),
   );
   const BOTH =
-    /^.*rejoined after about 15 s\. The quorum was kept.*\n.*rejoined after about 30 s\. The quorum was kept.*$/;
+    /^.*rejoined after about 15 s\. ZooKeeper kept its quorum.*\n.*rejoined after about 30 s\. ZooKeeper kept its quorum.*$/;
 
   it('alone shows each dropout and rejoin', async () => assert.match(await wordsOf(twice), BOTH));
 
@@ -78,7 +78,7 @@ describe("the leader's log", () => {
           runs('10:05:00'),
         ),
       ),
-      /It rejoined/,
+      /Server \d+ rejoined/,
     ));
 
   it('shows that a dropped server runs only if it votes', async () => {
@@ -176,7 +176,10 @@ it('a follower that lost power counts as down once the leader has missed it', as
     ),
     ...filesOf(3, dropsServer1('10:01:00'), runs('10:02:00'), starts('10:04:00'), follows('10:04:01')),
   };
-  assert.match(await wordsOf(files), /kept at first.*\n.*Server 1 was already down.*The quorum was lost/);
+  assert.match(
+    await wordsOf(files),
+    /kept its quorum at first.*\n.*while server 1 was down.*The quorum was lost/,
+  );
 });
 
 it('an outage is dated with the syncLimit of its own run', async () => {

@@ -73,8 +73,8 @@ describe('incidents of real clusters', () => {
     checkIncidents(
       SAMPLE,
       `
-follower-lost, jvm-pause, first 8: Server 8 paused for 12.9 s (Full GC). It rejoined after 13.1 s. The quorum was kept.
-follower-lost, network, first 8: Server 8 was cut off from server 9 by packet loss. It rejoined after about 13 s. The quorum was kept.
+follower-lost, jvm-pause, first 8: Server 8 paused for 12.9 s (Full GC). Server 8 rejoined 0.2 s after it resumed. ZooKeeper kept its quorum.
+follower-lost, network, first 8: Server 8 was cut off from server 9 by packet loss. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum.
 `,
     ));
 
@@ -121,7 +121,7 @@ rolling-restart, ended, first 1: Servers 1, 2, 3, 4 and 5 were restarted one aft
       join(FIXTURES, 'full-disk'),
       `
 leader-lost, disk, first 2: Server 2 (leader) ran out of disk space. The error was “IOException: No space left on device”. Servers 1 and 3 lost the leader. All rejoined within 18.9 s. No writes were possible for 0.6 s.
-flapping, disk, first 2: Server 2 dropped out 3 times in 15.1 s. The first time, it ran out of disk space. The error was “IOException: No space left on device”. Server 2 was out for 8.7 s in total. The quorum was kept.
+flapping, disk, first 2: Server 2 dropped out 3 times in 15.1 s. The first time, server 2 ran out of disk space. The error was “IOException: No space left on device”. Server 2 was out for 8.7 s in total. ZooKeeper kept its quorum.
 `,
     ));
 
@@ -130,7 +130,7 @@ flapping, disk, first 2: Server 2 dropped out 3 times in 15.1 s. The first time,
       join(FIXTURES, 'clocks-off'),
       `
 leader-lost, stood-still, first 3: Server 3 (leader) probably froze for 15 s. Servers 1, 2, 4 and 5 lost the leader. All rejoined within 33.1 s. No writes were possible for 17.3 s.
-follower-lost, crashed, first 2: Server 2 was probably killed or crashed. It rejoined after 17.9 s. The quorum was kept.
+follower-lost, crashed, first 2: Server 2 was probably killed or crashed. Server 2 rejoined after 17.9 s. ZooKeeper kept its quorum.
 The clock of server 2 is 3.201 s ahead of server 3 (corrected).
 The clock of server 4 is 47.5 s behind server 3 (corrected).
 `,

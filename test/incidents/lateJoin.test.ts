@@ -26,7 +26,7 @@ it('failing to reach the other servers is an incident, but waiting for them to s
   assert.match(incidents, /^2 incidents/);
   assert.match(
     incidents,
-    /Server 3 probably could not join because of a wrong address.* The quorum was kept/,
+    /Server 3 probably could not join because of a wrong address.* ZooKeeper kept its quorum/,
   );
   assert.match(incidents, /WARN +Cannot open channel to \d at election address \S+2399/);
 });

@@ -22,7 +22,7 @@ it('each of the eight faults in the recording is one incident', async () => {
 it('observers do not count for the quorum', async () => {
   assert.match(
     await outputOf('incidents'),
-    /Servers 4 and 5 stopped or crashed\..* The quorum was kept.*\n.* 2 of 5 servers affected/,
+    /Servers 4 and 5 stopped or crashed\..* ZooKeeper kept its quorum.*\n.* 2 of 5 servers affected/,
   );
 });
 
@@ -41,7 +41,7 @@ it('a server that never comes back is found in the logs of its peers', async () 
   const incidents = await outputOf('incidents');
   assert.match(
     incidents,
-    /01:44:03.* Server 1 probably stopped or crashed\. It is still down when the logs end\. The quorum was kept at first/,
+    /01:44:03.* Server 1 probably stopped or crashed\. Server 1 is still down when the logs end\. ZooKeeper kept its quorum at first/,
   );
   assert.match(incidents, /01:44:34.* Server 3 \(leader\) probably stopped or crashed/);
   assert.match(await outputOf('nodes'), /Leader: server 3 +44 s/);

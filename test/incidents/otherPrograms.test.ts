@@ -105,7 +105,7 @@ describe('the quorum while the only logged server is down', () => {
 
   it('is unknown if all servers then elect a leader', async () => {
     const votes = [1, 2, 3].map((sender) => vote('10:01:46', sender, { leader: 3, epoch: 2 }));
-    assert.match(await correlate(...votes), /state is unknown/);
+    assert.match(await correlate(...votes), /Whether the quorum was kept is unknown/);
   });
 
   it('was kept if the same term goes on', async () => {

@@ -192,7 +192,7 @@ describe('evidence against a plan', () => {
           3: [`${at(61)} INFO QuorumPeer: LOOKING`, leads(at(131), 2)],
         }),
       ),
-      /^Server 2 was stopped\. Server 1 was already down\..* no writes were possible for 1 min 11 s/,
+      /^Server 2 was stopped while server 1 was down.* no writes were possible for 1 min 11 s/,
     ));
 
   it('an error that did not delay the return of a server is left out', async () => {
@@ -277,7 +277,7 @@ it('a server acknowledges nothing during an fsync', async () => {
     await summaryOf(ensemble({ 1: down, 3: [fsync(50)] })),
     /server 3 stalled in fsync\..* No writes were possible for 8 s\./,
   );
-  assert.match(await summaryOf(ensemble({ 1: down, 3: [fsync(90)] })), /The quorum was kept\./);
+  assert.match(await summaryOf(ensemble({ 1: down, 3: [fsync(90)] })), /ZooKeeper kept its quorum\./);
 });
 
 describe('the GC log of JDK 25', () => {

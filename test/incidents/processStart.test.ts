@@ -111,6 +111,6 @@ it('an observer that logs its phases has rejoined only at broadcast', async () =
     );
     return (await diagnose({ ...ensemble(), 'zk-4/zookeeper.log': log })).incidents[0]?.words ?? '';
   };
-  assert.match(await wordsWith(phase('10:04:58', 'observing - broadcast')), /It rejoined/);
-  assert.doesNotMatch(await wordsWith(), /It rejoined/);
+  assert.match(await wordsWith(phase('10:04:58', 'observing - broadcast')), /Server \d+ rejoined/);
+  assert.doesNotMatch(await wordsWith(), /Server \d+ rejoined/);
 });

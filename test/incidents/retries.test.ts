@@ -39,7 +39,7 @@ describe('hours of retries', () => {
     it(`are one disruption with all of its attempts: ${failure}`, async () => {
       const layout = index % 2 === 0 ? 'kafka' : 'level-first';
       const { folder, attempts } = broker({ failure, layout, gzip: index === 1 });
-      const answer = await ask(folder, 'incidents');
+      const answer = await ask(folder, 'incidents', '--all');
       assert.match(answer, /^1 problem/);
       assert.doesNotMatch(answer, /Incomplete|\d times|twice/);
       if (failure === 'timeouts') assert.equal(countIn(answer, 'have not heard from server'), `${attempts}`);
@@ -52,7 +52,7 @@ describe('hours of retries', () => {
     const inRange = serverLogsOf(folder)
       .join('')
       .match(/^\[2026-03-02 (?:04:[345]|05:[01]).*refused/gm);
-    const answer = await ask(folder, 'incidents', '--from', '04:30:00.000', '--to', '05:19:59.999');
+    const answer = await ask(folder, 'incidents', '--all', '--from', '04:30:00.000', '--to', '05:19:59.999');
     assert.equal(countIn(answer), `${inRange?.length}`);
   });
 
@@ -60,7 +60,7 @@ describe('hours of retries', () => {
     const { folder, attempts } = broker();
     const lines = serverLogsOf(folder).join('');
     folder.write(`${LOGS}/kafkaServer.out`, lines.replace(/^\[(.{23})\] (\w+)/gm, '$2 $1 [main]'));
-    assert.equal(countIn(await ask(folder, 'incidents')), `${attempts}`);
+    assert.equal(countIn(await ask(folder, 'incidents', '--all')), `${attempts}`);
   });
 
   it('explain a line in their middle', async () => {

@@ -71,13 +71,12 @@ UTC | 02:32:31.666 UTC
 describe('the sample incident in Chinese', () => {
   it('says what happened and why', async () => {
     const text = await runInChinese('incidents', '.');
-    assert.deepEqual(text.match(/^\d.*(?:\n {3}服务器.*)?$/gm), [
+    assert.deepEqual(text.match(/^\d.*(?:\n {3}ZooKeeper.*)?$/gm), [
       '2 个故障 · 5 台服务器 · 时间按 +08:00',
-      '1. 2023-10-25 14:17:38.214 +08:00  ZooKeeper 保持了 quorum。\n   服务器 8 停顿了 12.9 s（Full GC）。',
-      '2. 2023-10-25 14:42:07.247 +08:00  ZooKeeper 保持了 quorum。\n   服务器 8 因丢包与服务器 9 的连接中断。',
-      '1 秒及以上的 GC 停顿       3  14:16:50  14:34:12  12.9 s  服务器 3 和 8  zk-8-node-141/gc.log.0.current:143',
+      '1. 2023-10-25 14:17:38.214 +08:00  服务器 8 停顿了 12.9 s（Full GC）。\n   ZooKeeper 保持了 quorum。',
+      '2. 2023-10-25 14:42:07.247 +08:00  服务器 8 因丢包与服务器 9 的连接中断。\n   ZooKeeper 保持了 quorum。',
     ]);
-    assert.match(text, /^ {3}影响 {6}它在 13\.1 s 后重新加入。其间有 1 个客户端会话过期。$/m);
+    assert.match(text, /^ {3}影响 {6}服务器 8 在恢复运行 0\.2 s 后重新加入。其间有 1 个客户端会话过期。$/m);
   });
 
   it('correlates all logs around a line', async () => {
@@ -89,9 +88,9 @@ describe('the sample incident in Chinese', () => {
   Exception when following the leader · java.net.SocketTimeoutException: Read timed out
 
 发生了什么
-  ZooKeeper 保持了 quorum。
   服务器 8 因丢包与服务器 9 的连接中断。
-  影响  它在 ~13 s 后重新加入。
+  ZooKeeper 保持了 quorum。
+  影响  服务器 8 在 ~13 s 后重新加入。
   leader 是服务器 9。
 
 流量

@@ -5,6 +5,9 @@ import { namesMissingIn } from './adviceNames.ts';
 import { applyDamage, type DamageName, DAMAGES } from './damage.ts';
 import { checkDataSafety } from './dataSafety.ts';
 import { checkGuess } from './guesses.ts';
+import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { openForDiagnosis } from '../../server/src/terminal/openPaths.ts';
+import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { LogFolder } from './logFolder.ts';
 import { padLogs } from './padding.ts';
 import { runCli } from './terminal.ts';
@@ -88,6 +91,14 @@ export async function diagnose(
   return answer;
 }
 
+/** Returns the answer as views get it, with the statements that the terminal's JSON leaves out. */
+export async function answerForViews(files: AnyFiles): Promise<IncidentsAnswer> {
+  const folder = new LogFolder();
+  for (const [name, content] of Object.entries(files)) folder.write(name, content);
+  const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
+  return incidents((await openForDiagnosis([folder.path], settings)).snapshot);
+}
+
 export interface Expected {
   readonly certainty: Certainty;
   /** The myids of the servers on which the operator has to act. */
@@ -117,7 +128,7 @@ export async function checkDiagnosis(id: string, files: AnyFiles, expected: Expe
   if (cause.certainty === 'likely') assert.match(words, /probably|Cause.* unknown/i);
   if (cause.certainty === 'possible' && id.startsWith('unknown/'))
     assert.match(words, /possibly|Cause.* unknown/i);
-  for (const text of [finding.title, finding.brief?.[0] ?? ''])
+  for (const text of [finding.title, finding.brief[0] ?? ''])
     assert.doesNotMatch(text, /(?:probably|possibly).*(?:probably|possibly)/, 'Add the text to hedgedTexts.');
   assert.match(lines.map(({ text }) => text).join('\n'), expected.evidence);
   assert.match(cause.fix ?? '', expected.fix ?? /\w/);

@@ -42,7 +42,7 @@ describe('log-lens report', () => {
     assert.equal(code, 0);
     assert.match(
       out,
-      /^report\.md: ZooKeeper kept its quorum\. Server 8 lost the connection to the leader\n/,
+      /^report\.md: Server 8 lost the connection to the leader\. ZooKeeper kept its quorum\n/,
     );
     assert.match(
       text,

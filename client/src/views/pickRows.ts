@@ -140,9 +140,6 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
   });
   const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
   const answerRows = [...verdictRows(answer).map((row) => statementRow(row, answer)), ...offerRows(answer)];
-  // A state that is not part of the verdict follows it. At the top, a quorum would read as an all-clear.
-  if (answer.incident && !answer.incident.verdict?.state && answerRows[0]?.role === 'state')
-    answerRows.push(...answerRows.splice(0, 1));
   // Its time is unknown when its place is reserved, so it is above the list.
   const unusualRows = isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : [];
   const inTimeOrder = [

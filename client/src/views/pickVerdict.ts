@@ -3,8 +3,10 @@ import {
   type Correlation,
   formatSpan,
   type Incident,
+  isStateFirst,
   type LineLocation,
   openTrafficRows,
+  textsIn,
   textWidth,
   writerNames,
 } from '#protocol';
@@ -15,7 +17,7 @@ export interface VerdictRow {
   readonly role: 'state' | 'cause' | 'traffic' | 'action';
   readonly icon: string;
   readonly text: string;
-  /** The end of a long statement, which takes a second line. */
+  /** What follows the colon or the first sentence of a long statement, which takes a second line. */
   readonly rest?: string;
   readonly description: string;
   readonly at: (LineLocation & { readonly text?: string }) | undefined;
@@ -24,48 +26,58 @@ export interface VerdictRow {
 /** How many characters of a statement are in view. */
 const STATEMENT_WIDTH = 76;
 
-/** Splits a text that is wider than `width` after its last word that fits. */
-export function wrapped(text: string, width: number): { text: string; rest?: string } {
-  if (textWidth(text) <= width) return { text };
-  let end = width;
-  while (textWidth(text.slice(0, end)) > width) end--;
-  const space = text.lastIndexOf(' ', end);
-  if (space > 0) end = space;
-  return { text: text.slice(0, end), rest: text.slice(end).trim() };
+/** Breaks a long row at its last colon or full stop in view. The second line is dim, so it never ends a clause. */
+function brokenRow(row: VerdictRow): VerdictRow {
+  const { text, role, at } = row;
+  if (textWidth(text) <= STATEMENT_WIDTH) return row;
+  const ends = [...text.matchAll(/[:.] |[：。](?=.)/g)].map(({ index }) => index + 1);
+  const end = ends.findLast((index) => textWidth(text.slice(0, index)) <= STATEMENT_WIDTH);
+  if (end !== undefined) return { ...row, text: text.slice(0, end), rest: text.slice(end).trim() };
+  // The editor cuts the statement off, so the action's own line shows the command.
+  return role === 'action' && at?.text ? { ...row, rest: at.text } : row;
 }
 
-/** Lists the statements of the verdict: ZooKeeper's state, what happened, the traffic, and what came just before. */
-export const verdictRows = (answer: Correlation): VerdictRow[] =>
-  [
-    ...stateRow(answer),
-    ...causeRows(answer),
-    ...openTrafficRows(answer.incident).map((at, index): VerdictRow => ({
-      key: `traffic ${index}`,
-      role: 'traffic',
-      icon: 'arrow-swap',
-      text: at.words,
-      description: '',
-      at,
-    })),
-    ...(answer.incident?.precededBy ?? []).map(({ words, lines: [at] }, index): VerdictRow => ({
-      key: `action ${index}`,
-      role: 'action',
-      icon: 'history',
-      text: words,
-      description: '',
-      at,
-    })),
-  ].map((row) => ({ ...row, ...wrapped(row.text, STATEMENT_WIDTH) }));
+/** Lists the statements of the verdict in their order, and then the traffic. */
+export function verdictRows(answer: Correlation): VerdictRow[] {
+  const { incident } = answer;
+  const actions = (incident?.precededBy ?? []).map(({ words, lines: [at] }, index): VerdictRow => ({
+    key: `action ${index}`,
+    role: 'action',
+    icon: 'history',
+    text: words,
+    description: '',
+    at,
+  }));
+  const traffic = openTrafficRows(incident).map((at, index): VerdictRow => ({
+    key: `traffic ${index}`,
+    role: 'traffic',
+    icon: 'arrow-swap',
+    text: at.words,
+    description: '',
+    at,
+  }));
+  const news = [...causeRows(answer), ...actions];
+  const state = stateRow(answer);
+  // A state that is not part of the verdict follows it. At the top, a quorum would read as an all-clear.
+  const verdict = !incident || isStateFirst(incident.statements) ? [...state, ...news] : [...news, ...state];
+  return [...verdict, ...traffic].map(brokenRow);
+}
+
+/** Returns what happened to the servers, if a client only suffered from their incident. */
+function outageBehind({ listedAs, statements }: Incident): string | undefined {
+  return listedAs?.is === 'incident' ? textsIn(statements, 'detail')[0] : undefined;
+}
 
 const STATE_ICONS = { yes: 'pass', no: 'error', unknown: 'question' };
 
 function stateRow({ state, incident }: Correlation): VerdictRow[] {
   const row = { key: 'state', role: 'state', at: state?.at } as const;
   const stated = incident?.verdict?.state;
-  if (stated) {
+  if (incident && stated) {
     // The finding may have lasted longer than the asked time, or have been over by then.
     const isSame = state?.writes === stated.writes && !state.resumed;
-    const description = !state || state.writes === 'unknown' ? '' : isSame ? state.details : state.title;
+    const atPivot = !state || state.writes === 'unknown' ? '' : isSame ? state.details : state.title;
+    const description = (isSame && stated.writes === 'no' && outageBehind(incident)) || atPivot;
     return [{ ...row, icon: STATE_ICONS[stated.writes], text: stated.words, description }];
   }
   // Beside a finding, a bare "unknown" would seem to doubt it.
@@ -99,20 +111,10 @@ export function causeRows(answer: Correlation): VerdictRow[] {
   const at = lines.find(isCauseLine) ?? cause ?? lines[0];
   return [
     ...pauses,
-    { ...row, key: 'incident', text: verdict?.headline ?? title, description: addedEffect(incident), at },
+    { ...row, key: 'incident', text: verdict?.headline ?? title, description: impactText(incident), at },
   ];
 }
 
-/** Returns a finding's effect without what its verdict says. */
-function addedEffect({ effect, verdict }: Incident): string {
-  const ofState = [t('quorum kept'), ...t('quorum lost · no writes for {0}', '').split(' · ')];
-  const inHeadline = new Map([
-    [t('session survived'), t('lost its connection (session kept)')],
-    [t('session expired'), t('lost its session')],
-  ]);
-  return effect
-    .split(' · ')
-    .filter((part) => !verdict?.state || !ofState.some((text) => part.includes(text.trim())))
-    .filter((part) => !verdict?.headline.includes(inHeadline.get(part) ?? part))
-    .join(' · ');
-}
+/** Returns a finding's impact, or how often a problem occurred. */
+const impactText = ({ statements, kind, effect }: Incident): string =>
+  textsIn(statements, 'impact').join(' ') || (kind === 'problem' ? effect : '');

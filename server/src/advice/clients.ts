@@ -1,6 +1,10 @@
 import { t } from '@vscode/l10n';
 import { splitAddress } from '../facts/sessions/attempts.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
+import type { Deployment } from './deployment.ts';
+import { verifyLogsAreClean } from './inspect.ts';
+import { restartIfChanged } from './restart.ts';
+import { settingName } from './settings.ts';
 import { fourLetterCommand, hostArg } from './shell.ts';
 import { type AdviceStep, flatSteps, type Steps } from './step.ts';
 
@@ -68,3 +72,15 @@ export function showClientLines({ knownProgram: program, events }: ClientLog): s
     file,
   );
 }
+
+/** The steps for a client host that reached `maxClientCnxns`. */
+export const connectionLimitFix = (deployment: Deployment, host: string, limit: number): Steps => [
+  t('Find the application on {0} that opens connections without closing them.', host),
+  t(
+    'Only if more than {0} clients really share that address, as behind NAT or a proxy, raise {1}.',
+    limit,
+    settingName(deployment, 'all', 'maxClientCnxns'),
+  ),
+  restartIfChanged(deployment),
+  verifyLogsAreClean(),
+];

@@ -1,4 +1,3 @@
-import { sentences } from '../advice/step.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { messagesOf } from '../facts/messages/messages.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
@@ -198,7 +197,7 @@ const withAddition = (
   ...outage,
   cause: {
     ...cause,
-    detail: sentences(cause.detail, addition.text),
+    remark: addition.text,
     moreEvidence: async () => [...((await cause.moreEvidence?.()) ?? []), ...addition.evidence],
     fix: (deployment, servers) => [
       cause.fix(deployment, servers),

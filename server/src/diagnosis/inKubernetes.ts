@@ -84,7 +84,7 @@ function withCpuDoubt(outage: DiagnosedOutage, ends: readonly Server[], cluster:
       : t('a network fault, or a CPU limit'),
   };
   const fix: typeof cause.fix = (deployment, servers) => [check, cause.fix(deployment, servers)];
-  return { ...outage, cause: hedged({ ...cause, certainty: 'possible', guess, fix }) };
+  return { ...outage, cause: hedged({ ...cause, certainty: 'possible', mayBeThrottled: true, guess, fix }) };
 }
 
 const lostContact = (): string => t('lost contact with the leader');
@@ -95,7 +95,7 @@ function withSameTimeout(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): DiagnosedOutage {
-  const doubted = outages.find(({ cause }) => cause.verbPhraseForAll === lostContact);
+  const doubted = outages.find(({ cause }) => cause.mayBeThrottled);
   if (!doubted || outage.isOwnFault || Math.abs(outage.from - doubted.from) > outage.server.pingMs)
     return outage;
   const { leader, lost } = leaderLinkOf(outage, cluster);

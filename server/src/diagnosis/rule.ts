@@ -139,6 +139,10 @@ export interface Finding extends BaseFinding {
   readonly text?: string;
   /** An extra sentence, shown after the one that states the cause. */
   readonly detail?: string;
+  /** A sentence about a circumstance that is no fault itself, such as a tight timeout. */
+  readonly remark?: string | undefined;
+  /** True if a CPU limit may explain it as well as the network does. */
+  readonly mayBeThrottled?: true;
   /** Evidence that is costly to find. It is read only for incidents that are shown. */
   readonly moreEvidence?: () => Promise<(Evidence | undefined)[]>;
   /** When the fault began, if that was before the server noticed. */
@@ -168,6 +172,8 @@ export interface Finding extends BaseFinding {
 export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
   /** One clause: `the client paused 56 s for GC`. */
   readonly text: string;
+  /** A sentence on what may be wrong with the server. It is left out where that server's own lines say more. */
+  readonly suspicion?: string;
   /** Findings of one rule are counted together only if this is equal. */
   readonly variant?: string;
   /** The outage that the client suffered from. Its incident's cause and steps are added to the finding. */

@@ -45,6 +45,8 @@ export interface GroupedIncident extends Interval {
   readonly dropoutCount?: number;
   /** For a series of restarts: sentences that say what happened. */
   readonly work?: readonly string[];
+  /** True if nothing in that work points to a fault. */
+  readonly looksPlanned?: true;
   /** The steps of that series. */
   readonly restarts?: readonly GroupedIncident[];
   /** The faults that explain the series, best first. Without them, it is planned work. */

@@ -17,13 +17,16 @@ import { reactionsTo } from '../facts/sessions/reactions.ts';
 import type { Instant } from '../log/instant.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
+import type { Statement } from '../protocol/statements.ts';
 import type { DiagnosedDisruption } from './disruptions.ts';
 import { overlapText } from './ephemeralOverlap.ts';
+import { asStatements } from './statements.ts';
 
 /** The texts, advice and evidence for a disruption. */
 export interface DisruptionDescription {
-  /** The outcome with its cause, then the details. */
-  readonly sentences: readonly string[];
+  /** The outcome with its cause. */
+  readonly outcome: string;
+  readonly details: readonly Statement[];
   /** What the application did, what the expiry deleted, and which session took over. */
   readonly impact: readonly string[];
   /** The outcome and its cause in a sentence that names the client. Undefined if that has no name. */
@@ -60,8 +63,7 @@ export async function describeDisruption(
     expired !== undefined &&
     !clientSideExpiry &&
     disruption.to - disruption.from + disruption.tickMs < requestedMs;
-  const sentences = [
-    outcomeSentence(disruption, cluster),
+  const details = [
     cause.detail,
     listedPath && t('The client was waiting for the children of {0}.', quoteLog(listedPath)),
     wasTimeoutCapped &&
@@ -107,7 +109,8 @@ export async function describeDisruption(
   ];
   const losses = deleted ? lossSentences(deleted, disruption, cluster) : [];
   return {
-    sentences: sentences.filter(isText),
+    outcome: outcomeSentence(disruption, cluster),
+    details: [...asStatements('guess', cause.suspicion), ...asStatements('detail', ...details)],
     impact: [...reactions.map(({ sentence }) => sentence), ...losses],
     headline: namedOutcome(disruption),
     fix,

@@ -1,22 +1,17 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../advice/step.ts';
 import { capitalised, serverName } from '../facts/names.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { titleFrom } from '../protocol/title.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
 import { effectFields, type IncidentTexts } from './incidentTexts.ts';
+import { withHeadline } from './statements.ts';
 import { titleWithServers } from './titles.ts';
-
-const texts = (...brief: string[]): Pick<IncidentTexts, 'words' | 'brief'> => ({
-  words: sentences(...brief),
-  brief,
-});
 
 /** The texts for many sessions that expired outside any known outage. */
 export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions): IncidentTexts {
   if (cause.pause)
     return {
-      ...texts(
+      statements: withHeadline([
         t(
           '{0} {1}, and {2} sessions expired.',
           t('{0} (leader)', capitalised(serverName(server))),
@@ -24,7 +19,7 @@ export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions
           count,
         ),
         t('No server dropped out.'),
-      ),
+      ]),
       ...titleWithServers(cause.label, [server], formatDuration(cause.pause.to - cause.pause.from)),
       ...effectFields(t('{0} sessions expired', count), t('no server dropped out')),
     };
@@ -34,8 +29,7 @@ export function expiredTexts({ count, from, to, server, cause }: ExpiredSessions
     t('{0} {1}.', capitalised(serverName(server)), cause.verbPhrase),
   ];
   return {
-    brief,
-    words: sentences(...brief, cause.detail),
+    statements: withHeadline([...brief, cause.detail], brief.length),
     ...titleFrom(t('Expired sessions'), undefined, t('{0} sessions expired', count)),
     ...effectFields(span),
   };

@@ -9,6 +9,7 @@ import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { MIN_NOTICEABLE_MS, formatBounds, durationBounds } from './boundTexts.ts';
 import type { DiagnosedIncident } from './classify.ts';
+import { mainCauseOf } from './mainCause.ts';
 import { endsWithRemoval } from './memberOutages.ts';
 
 /** One fact about an incident, in short form for a list row and as a sentence. */
@@ -17,9 +18,12 @@ export interface Impact {
   readonly sentence: string;
   /** True if it says only that the logs do not show this. */
   readonly isUnknown?: true;
-  /** The length of the incident, if the sentence states it. */
+  /** The length of the incident or of the time without writes, if the sentence states it. */
   readonly duration?: string;
-  readonly isQuorumKept?: true;
+  /** Set if the sentence says nothing but that length. */
+  readonly isOnlyLength?: true;
+  /** Set if the sentence is ZooKeeper's state: whether writes were possible throughout. */
+  readonly writes?: 'yes' | 'no';
 }
 
 /**
@@ -50,7 +54,11 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
         : t('The logs do not show whether the quorum was kept.'),
     };
   if (kind === 'not-joined' && areWritesStopped && to - from - noWrites.atLeastMs < STATE_TOLERANCE_MS)
-    return { short: t('no leader'), sentence: t('There was no leader.') };
+    return {
+      short: t('no leader'),
+      sentence: t('There was no leader.'),
+      ...(noWrites.atMostMs >= MIN_NOTICEABLE_MS && { writes: 'no' }),
+    };
   if (noWrites.atMostMs >= MIN_NOTICEABLE_MS) {
     const { start } = absenceOf(incident.primary, cluster);
     const duration =
@@ -72,19 +80,23 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
       ? {
           short: t('quorum lost · no writes for {0}', duration),
           sentence: t('The quorum was lost, and no writes were possible for {0}.', duration),
+          duration,
+          writes: 'no',
         }
       : {
           short: t('no writes for {0}', duration),
           sentence: t('No writes were possible for {0}.', duration),
+          duration,
+          writes: 'no',
         };
   }
   if (voters <= 1) return undefined;
   return incident.isQuorumLostLater
-    ? { short: t('quorum kept at first'), sentence: t('The quorum was kept at first.') }
-    : { short: t('quorum kept'), sentence: t('The quorum was kept.'), isQuorumKept: true };
+    ? { short: t('quorum kept at first'), sentence: t('ZooKeeper kept its quorum at first.') }
+    : { short: t('quorum kept'), sentence: t('ZooKeeper kept its quorum.'), writes: 'yes' };
 }
 
-/** Leaves out the sentence about the quorum where it adds nothing. */
+/** Leaves out the sentence about the quorum where it adds nothing, and a length that it states too. */
 export function withoutRedundant(
   recovery: Impact,
   quorum: Impact | undefined,
@@ -94,21 +106,20 @@ export function withoutRedundant(
   const isRedundant =
     primary.lostRole.role === 'standalone' ||
     (quorum?.isUnknown && (kind === 'not-joined' || (primary.joinFailure && !primary.joinFailure.isSymptom)));
-  return quorum && !isRedundant ? [recovery, quorum] : [recovery];
+  if (!quorum || isRedundant) return [recovery];
+  return recovery.isOnlyLength && recovery.duration === quorum.duration ? [quorum] : [recovery, quorum];
 }
 
 /** Whether a later log, after a gap, shows the server available again. */
 const servesLater = ({ server, to }: DiagnosedIncident['primary']): boolean =>
   server.periods.some((period) => period.from >= to && isServing(period));
 
-/** Says when the servers rejoined. `name` is that of the server if only one was unavailable. */
+/** Says when the servers rejoined. `subject` is the name of the server if only one was unavailable. */
 export function recoveryImpact(
   incident: DiagnosedIncident,
-  name: string | undefined,
+  subject: string | undefined,
   cluster: Cluster,
-  isPronoun = false,
 ): Impact {
-  const subject = isPronoun && name !== undefined ? t('It') : name;
   const { kind, primary, outages, from, to } = incident;
   const stillOut = outages.filter(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown);
   if (stillOut.length > 0) {
@@ -178,6 +189,7 @@ export function recoveryImpact(
       duration,
       short: t('over after {0}', duration),
       sentence: t('The incident was over after {0}.', duration),
+      isOnlyLength: true,
     };
   if (to - from < MIN_NOTICEABLE_MS)
     return subject === undefined
@@ -200,10 +212,27 @@ export function recoveryImpact(
     : {
         duration,
         short: t('rejoined after {0}', duration),
-        sentence: isPronoun
-          ? t('It rejoined after {0}.', duration)
-          : t('{0} rejoined after {1}.', subject, duration),
+        sentence: rejoinedText(subject, incident, duration),
       };
+}
+
+/** Counts from the end of a pause that the headline states. Two lengths would read as their sum. */
+function rejoinedText(subject: string, incident: DiagnosedIncident, duration: string): string {
+  const { primary, outages, from, to } = incident;
+  const { cause } = mainCauseOf(incident);
+  const { pause } = cause;
+  const isStated = cause === primary.cause && cause.certainty === 'proven' && !cause.longerPause;
+  if (
+    !pause ||
+    !isStated ||
+    outages.length > 1 ||
+    pause.to > to ||
+    Math.abs(pause.from - from) >= MIN_NOTICEABLE_MS
+  )
+    return t('{0} rejoined after {1}.', subject, duration);
+  return to - pause.to < MIN_NOTICEABLE_MS
+    ? t('{0} rejoined as soon as it resumed.', subject)
+    : t('{0} rejoined {1} after it resumed.', subject, formatDuration(Math.max(100, to - pause.to)));
 }
 
 /** Reports the total downtime of a flapping server. */

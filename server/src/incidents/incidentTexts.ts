@@ -16,10 +16,12 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
+import type { Statement } from '../protocol/statements.ts';
 import type { Title } from '../protocol/title.ts';
 import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
 import { dropoutSentences, isPlainDropout } from './dropoutTexts.ts';
-import { quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
+import { type Impact, quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
+import { lostQuorumHeadline } from './lostQuorum.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
 import {
   causeSentence,
@@ -30,15 +32,14 @@ import {
   verbPhraseOf,
   wasRestarted,
 } from './outageTexts.ts';
+import { asBrief, asContext, asStatements, withHeadline } from './statements.ts';
 import { titleOf, titleWithServers } from './titles.ts';
 
-/** The texts of an incident: its description, and its label and effect for a row of a list. */
+/** The texts of an incident: its statements, and its label and effect for a row of a list. */
 export type IncidentTexts = Pick<
   Incident,
   | 'firstWasLeader'
-  | 'words'
-  | 'brief'
-  | 'impact'
+  | 'statements'
   | keyof Title
   | 'effect'
   | 'shortEffect'
@@ -49,20 +50,13 @@ export type IncidentTexts = Pick<
 
 export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
   if (incident.restarts) return restartSeriesTexts(incident, incident.restarts, cluster);
-  const { primary, outages, stillOut, busiestWriter } = incident;
+  const { kind, primary, outages, stillOut, busiestWriter } = incident;
   const outageServers = distinctServers(outages);
   const similar = similarOutagesOf(incident);
   const { causes, effects } = otherServerSentences(incident, similar, cluster);
-  const others = [...causes, ...effects, joinFailureText(incident), exitDuringOutageText(incident)].filter(
-    (sentence) => sentence !== undefined,
-  );
-  const { cause, outage } = mainCauseOf(incident);
-  const repair = repairOf(cause, incident);
-  const otherFaults = otherFaultSentences(incident);
-  const isOnlySubject =
-    others.length === 0 && !repair && !primary.dropouts && outage === primary && cause.detail === undefined;
+  const { cause } = mainCauseOf(incident);
   const name = outageServers.length === 1 ? capitalised(serverName(primary.server)) : undefined;
-  const recovery = recoveryImpact(incident, name, cluster, isOnlySubject);
+  const recovery = recoveryImpact(incident, name, cluster);
   const quorum = quorumImpact(incident, cluster);
   // Excerpts show neither all affected servers nor the size of the ensemble.
   const affected = primary.dropouts ? 0 : outageServers.length + stillOut.length;
@@ -70,43 +64,64 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   // A GC log alone shows the pause, and nothing of what it did.
   const isOnlyPause = isOnlyGcLogs(cluster);
   const parts = isEndUnknown || isOnlyPause ? [] : withoutRedundant(recovery, quorum, incident);
-  const impact = parts.map(({ sentence }) => sentence);
   // The heading of the summary says that it is from excerpts, which rarely show a whole outage.
   const { isSparse } = cluster.coverage;
   const isCauseUnknown = isUnknownCause(cause) && !lastFailure(primary);
-  const opening = openingSentences(incident, similar).filter((sentence) => sentence !== undefined);
+  const unknown = asStatements('detail', unknownText(isCauseUnknown, isEndUnknown));
   const briefUnknown = isUnknownCause(cause) && unknownText(isCauseUnknown, isEndUnknown && !isSparse);
+  const [first = '', ...details] = presentSentences(openingSentences(incident, similar));
+  const isQuorumLost = kind === 'quorum-lost';
+  const ofQuorum = isQuorumLost ? lostQuorumHeadline(first, incident, cluster) : undefined;
+  const ownFaults = asBrief(asStatements(isQuorumLost ? 'headline' : 'detail', ...causes));
+  // The first sentence about flapping gives only a count.
+  const briefCount = kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1;
+  const statements = [
+    ...withHeadline([ofQuorum ?? first, ...details], briefCount),
+    ...asStatements('remark', cause.remark),
+    ...ownFaults,
+    ...asStatements('impact', ...effects),
+    ...(ofQuorum ? [] : alreadyOutStatements(incident)),
+    ...asStatements(
+      'detail',
+      joinFailureText(incident),
+      exitDuringOutageText(incident),
+      repairOf(cause, incident)?.text,
+      ...otherFaultSentences(incident),
+      primary.isStartUnknown && t('The outage began before the logs start.'),
+    ),
+    ...parts.map((part) => statementOf(part, !(isSparse && part.isUnknown))),
+    ...asStatements('detail', busiestWriter && writerText(busiestWriter)),
+    ...(briefUnknown === unknown[0]?.text
+      ? asBrief(unknown)
+      : [...unknown, ...asBrief(asContext(asStatements('detail', briefUnknown)))]),
+  ];
   return {
     ...(primary.lostRole.role === 'leading' && { firstWasLeader: true }),
-    brief: [
-      // The first sentence about flapping gives only a count.
-      ...opening.slice(0, incident.kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1),
-      ...causes,
-      ...(incident.kind === 'quorum-lost' ? [stillOutText(incident) ?? []].flat() : []),
-      ...parts.flatMap(({ isUnknown, sentence }) => (isSparse && isUnknown ? [] : sentence)),
-      ...(briefUnknown ? [briefUnknown] : []),
-    ],
-    words: sentences(
-      ...opening,
-      ...others,
-      repair?.text,
-      ...otherFaults,
-      primary.isStartUnknown ? t('The outage began before the logs start.') : undefined,
-      ...impact,
-      busiestWriter && writerText(busiestWriter),
-      unknownText(isCauseUnknown, isEndUnknown),
-    ),
-    impact: [...effects, ...impact],
+    statements,
     ...titleOf(incident, similar),
     ...(cause === primary.cause && isPlainDropout(incident) && { plainDropout: true }),
     ...(recovery.duration && { duration: recovery.duration }),
-    ...(parts.some(({ isQuorumKept }) => isQuorumKept) && { quorumKept: true }),
+    ...(parts.some(({ writes }) => writes === 'yes') && { quorumKept: true }),
     ...effectFields(
       !isOnlyPause && quorum?.short,
       recovery.short,
       affected > 1 && t('{0} of {1} servers affected', affected, cluster.size),
     ),
   };
+}
+
+const statementOf = ({ sentence, writes }: Impact, isBrief = true): Statement => ({
+  ...(writes ? { role: 'state', writes } : { role: 'impact' }),
+  text: sentence,
+  ...(isBrief && { isBrief }),
+});
+
+/** Names the servers that were out before. If that cost the quorum, it is part of the news. */
+function alreadyOutStatements(incident: DiagnosedIncident): Statement[] {
+  const text = stillOutText(incident);
+  return incident.kind === 'quorum-lost'
+    ? asBrief(asStatements('headline', text))
+    : asStatements('impact', text);
 }
 
 /** Lists what is unknown in one sentence. If the end is unknown, so is the state of the quorum. */
@@ -137,20 +152,14 @@ function openingSentences(
       // A network fault that both began and prolonged the outage is stated only once.
       primary.cause.isEffect || (outage === primary && isNetworkFault(cause) && isNetworkFault(primary.cause))
         ? undefined
-        : outage === primary &&
-            stuck.servers.length === 1 &&
-            similar.length === 0 &&
-            cause.detail === undefined &&
-            primary.lostRole.role !== 'leading'
-          ? t('Before that, it {0}.', verbPhrase)
-          : t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase),
+        : t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase),
       lateStartText(outage),
     ];
   }
   if (kind === 'flapping')
     return [
       t('{0} dropped out {1} times in {2}.', subjectText, dropoutCount, formatDuration(to - primary.from)),
-      t('The first time, it {0}.', verbPhrase),
+      t('The first time, {0} {1}.', uncapitalised(subjectText), verbPhrase),
       cause.detail,
     ];
   if (primary.dropouts) {
@@ -245,16 +254,19 @@ function restartSeriesTexts(
   const quorum = quorumImpact(incident, cluster);
   const isOpen = incident.outages.some((outage) => outage.isOpen);
   const recovery = isOpen ? recoveryImpact(incident, undefined, cluster) : undefined;
-  const impact = [stillOutText(incident) ?? [], recovery?.sentence ?? [], quorum?.sentence ?? []].flat();
   const [fault] = incident.faults ?? [];
   const label =
     fault?.label ??
     (incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Maintenance (probably)'));
-  const brief = [...(incident.work ?? []), ...impact];
+  const failures = restarts.map((step) => joinFailureText({ ...incident, ...step }));
   return {
-    brief,
-    words: sentences(...brief, ...new Set(restarts.map((step) => joinFailureText({ ...incident, ...step })))),
-    impact,
+    statements: [
+      ...withHeadline(incident.work ?? []),
+      ...asBrief(asStatements('guess', incident.looksPlanned && t('This looks planned.'))),
+      ...asBrief(asStatements('impact', stillOutText(incident), recovery?.sentence)),
+      ...(quorum ? [statementOf(quorum)] : []),
+      ...asStatements('detail', ...failures),
+    ],
     ...titleWithServers(label, fault?.servers ?? servers),
     ...effectFields(quorum?.short, recovery?.short ?? t('took {0}', duration)),
   };
@@ -285,7 +297,7 @@ function exitDuringOutageText({ outages }: DiagnosedIncident): string | undefine
 }
 
 /** Returns the outages of other servers that had the same kind of fault as the primary outage. */
-export const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): DiagnosedOutage[] =>
+const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): DiagnosedOutage[] =>
   outages.filter(
     ({ isOwnFault, server, cause }) =>
       kind !== 'flapping' &&

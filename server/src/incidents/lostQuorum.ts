@@ -1,40 +1,30 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../advice/step.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { isOrderlyStop } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { absenceOf } from '../facts/history/absence.ts';
 import { formatNameList, serverName } from '../facts/names.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
-import type { FindingVerdict } from '../protocol/findingVerdict.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { DiagnosedIncident } from './classify.ts';
-import { similarOutagesOf } from './incidentTexts.ts';
 import { mainCauseOf } from './mainCause.ts';
-import { isDownAt, otherServerSentences, stillOutText } from './outageTexts.ts';
+import { isDownAt } from './outageTexts.ts';
 
-/** Adds the other missing servers to the `first` sentence about a lost quorum. Undefined if there are none. */
+/** Adds the servers that were already out to the `first` sentence about a lost quorum. Undefined if that does not fit. */
 export function lostQuorumHeadline(
   first: string,
   incident: DiagnosedIncident,
   cluster: Cluster,
-): Pick<FindingVerdict, 'headline' | 'covers'> | undefined {
-  const { kind, restarts, primary, stillOut, from } = incident;
-  if (kind !== 'quorum-lost' || restarts) return undefined;
-  const { causes } = otherServerSentences(incident, similarOutagesOf(incident), cluster);
-  const alreadyOut = stillOutText(incident);
-  const covers = [...causes, ...(alreadyOut ? [alreadyOut] : [])];
-  if (covers.length === 0) return undefined;
+): string | undefined {
+  const { primary, stillOut, from } = incident;
   // A failure to rejoin came later, when the others may have been back.
-  if (!alreadyOut || mainCauseOf(incident).cause !== primary.cause)
-    return { headline: sentences(first, ...covers), covers };
+  if (stillOut.length === 0 || mainCauseOf(incident).cause !== primary.cause) return undefined;
   const states = [...new Map(stillOut.map((outage) => [outage.server, outage])).values()].map((outage) =>
     stateText(outage, from, cluster),
   );
   // Without a comma, "while" would belong to the last clause alone.
   const opening = first.replace(/[.。]$/, /, [a-z]/.test(first) ? ',' : '');
-  const both = t('{0} while {1}.', opening, formatNameList(states, Infinity));
-  return { headline: sentences(both, ...causes), covers };
+  return t('{0} while {1}.', opening, formatNameList(states, Infinity));
 }
 
 /** `server 1 was down (stopped 26 s earlier)`, with as much of the reason and the time as is certain. */

@@ -75,7 +75,6 @@ export function otherServerSentences(
         ({ server, joinFailure }) => !atFault.has(server) && (!joinFailure || joinFailure.isSymptom),
       ),
     ),
-    stillOutText(incident),
   ].filter((sentence) => sentence !== undefined);
   return { causes, effects };
 }

@@ -285,8 +285,8 @@ function workOf(
     work: [
       ...additionSentences(combined, cluster),
       ...[...listsBy(actions, ({ kind }) => kind).values()].map((same) => actionSentence(same, cluster)),
-      t('This looks planned.'),
     ],
+    looksPlanned: true,
   };
 }
 

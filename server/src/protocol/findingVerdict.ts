@@ -19,17 +19,10 @@ export interface FindingVerdict {
   headline: string;
   /** The sentences of the finding's `brief`, besides the first, that the headline has too. */
   covers?: string[];
-  /** All statements, in that order. */
+  /** All of `statements`, as one text. */
   words: string;
-}
-
-/** Splits the words of a verdict into its statements, each of which gets a line. */
-export function statementsOf({ state, headline, words }: FindingVerdict): string[] {
-  const start = words.indexOf(headline);
-  if (start < 0) return [words];
-  // The first statement keeps the name of an ensemble before it.
-  const cuts = [0, state ? start : 0, start + headline.length];
-  return cuts.map((cut, index) => words.slice(cut, cuts[index + 1]).trim()).filter(Boolean);
+  /** Each gets a line, in this order. Not part of the terminal's JSON. */
+  statements: string[];
 }
 
 /** What incidents and problems add to their diagnosis. */

@@ -6,6 +6,7 @@ import type { IncidentLine } from './incidentLine.ts';
 import type { KnownBug } from './knownBug.ts';
 import type { LineLocation } from './lineLocation.ts';
 import type { LogExtent, LogLineCount } from './logLines.ts';
+import type { Description, Statement } from './statements.ts';
 import type { Title } from './title.ts';
 import type { WithTraffic } from './traffic.ts';
 import type { UnreadFile } from './unread.ts';
@@ -13,6 +14,7 @@ import type { UnusualRow } from './unusual.ts';
 
 export type * from './cause.ts';
 export type * from './findingVerdict.ts';
+export * from './statements.ts';
 export * from './traffic.ts';
 export type { Change, IncidentLine, KnownBug, LineLocation, Verdict };
 
@@ -101,6 +103,8 @@ export interface SummaryEntry {
   words: string;
   /** The parts of `words`. The first is the headline. */
   sentences?: string[];
+  /** What views show of it. Not part of the terminal's JSON. */
+  statements: readonly Statement[];
   /** For dropouts with several causes: `Dropped out · server 6 · 5×`. */
   title?: string;
   cause: IncidentCause;
@@ -115,6 +119,7 @@ export interface SummaryEntry {
 
 /** Three or more incidents with the same cause and server. The cause may be unknown. */
 export interface Recurrence {
+  findingType: 'recurrence';
   /** The first part of `title`. */
   label?: string;
   /** The only server that all failed links share, if different servers dropped out. */
@@ -126,9 +131,9 @@ export interface Recurrence {
   example: number;
   /** A short label, cause first: `Full GC · server 8 · 7×`. */
   title: string;
-  /** `Server 8 froze 7 times, for 11 to 15 s, about every 80 s. The quorum was kept.` */
+  /** `Server 8 froze 7 times, for 11 to 15 s, about every 80 s. ZooKeeper kept its quorum.` */
   words: string;
-  sentences?: string[];
+  sentences: string[];
   /** The traits that most occurrences share, the strongest first. These are correlations, not causes. */
   inCommon: CommonTrait[];
   /** Says what a limit kept out of the search for `inCommon`. */
@@ -149,7 +154,9 @@ export interface CommonTrait {
 }
 
 /** A period in which servers of the cluster were unavailable, or many sessions were lost. */
-export interface Incident extends WithTraffic, Title, WithVerdict {
+export interface Incident extends WithTraffic, Title, Description, WithVerdict {
+  /** Tells the shapes of a finding apart. Not part of the terminal's JSON. */
+  findingType: 'incident';
   from: number;
   to: number;
   /** Present if it is still ongoing when the logs end. */
@@ -203,14 +210,6 @@ export interface Incident extends WithTraffic, Title, WithVerdict {
   sessionsExpired: number;
   /** Set if more sessions may have expired, because a limit left some lines out. */
   sessionsExpiredAtLeast?: true;
-  /**
-   * What happened, in a few sentences: `Server 4 paused for 15.7 s (Full GC). It rejoined after 15.8 s. …`.
-   */
-  words: string;
-  /** The sentences of `words` for a summary. The first is the headline. */
-  brief?: string[];
-  /** The sentences of `words` that state the impact. */
-  impact?: string[];
   /** Sentences about the impact on clients that are not in `words`. Set only in the list of incidents. */
   clientImpact?: string[];
   /** The applications whose own logs show that it cost them their connection, or their session too. */
@@ -246,7 +245,8 @@ export interface EnsembleName {
 }
 
 /** A fault that caused no outage. All its repeats count as one problem. */
-export interface Problem extends Title, WithVerdict {
+export interface Problem extends Title, Description, WithVerdict {
+  findingType: 'problem';
   ensemble: string;
   from: number;
   to: number;
@@ -262,12 +262,6 @@ export interface Problem extends Title, WithVerdict {
   /** Present if its lines have no time. `from` and `to` are then 0. */
   undated?: true;
   cause: IncidentCause;
-  /** What is wrong, in a sentence or two. */
-  words: string;
-  /** The sentences for a summary. The first is the headline. */
-  brief: string[];
-  /** The sentences of `words` that state what a lost session or connection did. */
-  impact?: string[];
   /** Present if a server stalled often, and for long enough to explain timeouts. */
   chronic?: true;
   /** The sentences of `words` that state the harm to clients, beyond a lost session. */

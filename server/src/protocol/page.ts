@@ -50,7 +50,7 @@ export interface UnusualSubject {
 export const pageTargetOf = (subject: Incident | Problem): ListRow =>
   'listedAs' in subject
     ? subject.listedAs
-    : 'kind' in subject && subject.kind !== 'problem'
+    : subject.findingType === 'incident' && subject.kind !== 'problem'
       ? { is: 'incident', began: subject.from, ensemble: subject.ensemble }
       : { is: 'problem', began: subject.from, title: subject.title };
 

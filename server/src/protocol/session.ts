@@ -1,5 +1,6 @@
 import type { IncidentCause, IncidentLine, LineLocation } from './incidents.ts';
 import type { UnreadFile } from './unread.ts';
+import type { Description } from './statements.ts';
 import type { Title } from './title.ts';
 
 export interface SessionParams {
@@ -48,7 +49,7 @@ export interface SessionAnswer {
 export type SessionOutcome = 'survived' | 'expired' | 'closed' | 'refused';
 
 /** A period in which a session had no working connection, or the end of the session. */
-export interface SessionDisruption extends Title {
+export interface SessionDisruption extends Title, Description {
   from: number;
   /** The latest time at which the fault can have begun, if `from` is only the last sign of health. */
   beganBy?: number;
@@ -56,12 +57,6 @@ export interface SessionDisruption extends Title {
   outcome: SessionOutcome;
   /** The cause, described in one clause: `the client paused 56 s for GC`. */
   cause: IncidentCause;
-  /** What happened, in a few sentences. */
-  words: string;
-  /** The sentences for a summary. The first is the headline. */
-  brief: string[];
-  /** Sentences about the znodes that the expiry deleted, and which client took them over. */
-  impact?: string[];
   /**
    * The ephemeral znodes that the expiry deleted; at most 20. Transaction logs list them from ZooKeeper 3.6
    * on.

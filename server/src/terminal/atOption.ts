@@ -7,10 +7,13 @@ import { startAtLine } from '../correlation/startAtLine.ts';
 import { isArchiveName, isNote } from '../files/discover.ts';
 import { isInFolder } from '../files/fileUris.ts';
 import { isLog } from '../files/logFile.ts';
+import { fileOf } from '../files/partAt.ts';
 import { only } from '../log/listsBy.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
 import { looksLikeTime } from '../protocol/enteredTime.ts';
+import { filesByName, isNamedBy, shortNamesOf } from '../workspace/places.ts';
 import { resolveLine } from '../workspace/resolveLine.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 import { displayPath, warn } from './display.ts';
 import { uriOfPath } from './expandPaths.ts';
@@ -57,6 +60,9 @@ export async function optionalAtSpan(args: Arguments, opened: OpenedPaths): Prom
 }
 
 interface PathAndLine {
+  /** As it was typed. */
+  readonly name: string;
+  /** Where the file is, unless `name` is only a part of its path. */
   readonly path: string;
   /**
    * Other candidate paths, if several archives were named. Only reading them shows which one has the file.
@@ -87,17 +93,14 @@ function parseFileAndLine(at: string, paths: readonly string[]): PathAndLine | s
   const inArchives = [...candidates, ...archivePaths].filter((candidate) =>
     parseBundleUri(uriOfPath(candidate)),
   );
-  const [path, ...others] = onDisk === undefined ? inArchives : [onDisk];
-  if (path === undefined) {
-    return `--at ${at}: ${name} not found in the current folder or the specified paths`;
-  }
+  const [path = resolve(name), ...others] = onDisk === undefined ? inArchives : [onDisk];
   if (line < 0) return `--at ${at}: line numbers start at 1`;
   const uri = uriOfPath(path);
   const file = parseBundleUri(uri)?.file ?? uri;
-  const isOutsidePaths = !paths
-    .map(uriOfPath)
-    .some((named) => named === uri || named === file || isInFolder(file, named));
-  return { path, others, line, isOutsidePaths };
+  const isOutsidePaths =
+    (onDisk ?? inArchives[0]) !== undefined &&
+    !paths.map(uriOfPath).some((named) => named === uri || named === file || isInFolder(file, named));
+  return { name, path, others, line, isOutsidePaths };
 }
 
 /** Whether the last names of an absolute path are `end`, in any letter case that the disk accepts. */
@@ -107,17 +110,44 @@ function endsWithPath(path: string, end: string): boolean {
 }
 
 async function resolveStartLine(
-  { path, others, line }: PathAndLine,
+  { name, path, others, line }: PathAndLine,
   { snapshot, unusable }: OpenedPaths,
 ): Promise<CorrelationStart> {
   const uris = [path, ...others].map(uriOfPath);
   const log = uris.map((uri) => snapshot.findAny(uri)).find((file) => file && isLog(file));
-  const uri = log?.uri ?? uriOfPath(path);
+  const isFile = statSync(path, { throwIfNoEntry: false })?.isFile() === true;
+  const known = log?.uri ?? (isFile ? uriOfPath(path) : uris.find((uri) => snapshot.findAny(uri)));
+  const uri = known ?? findByName(name, line, snapshot) ?? uris.find((other) => parseBundleUri(other));
+  if (uri === undefined)
+    throw new UsageError(
+      `--at ${name}:${line + 1}: ${name} not found in the current folder or the specified paths`,
+    );
   const compressed = only(snapshot.logs.filter((candidate) => parseBundleUri(candidate.uri)?.file === uri));
   if (!log && compressed && isArchiveName(path)) return resolveLine(snapshot, compressed, line);
+  const file = snapshot.findAny(uri);
+  if (file && !isLog(file) && !isNote(uri)) {
+    const at = await (
+      await import('../features/correlate/quotedTime.ts')
+    ).timeOfQuotedLine({ uri, line }, snapshot);
+    if (at !== undefined) return { time: new Date(at).toISOString() };
+  }
   const start = await startAtLine(snapshot, { uri, line });
   if (start) return start;
   if (isNote(path)) throw new UsageError(`${displayPath(uri)}:${line + 1} has no date and time`);
-  const reason = [...unusable, ...snapshot.nonLogFiles].find((file) => file.uri === uri)?.reason;
+  const reason = [...unusable, ...snapshot.nonLogFiles].find((other) => other.uri === uri)?.reason;
   throw new UsageError(`${displayPath(uri)} is not in a supported log format${reason ? `: ${reason}` : ''}`);
+}
+
+const MAX_CANDIDATES = 10;
+
+/** Finds the file that a part of a path names. Throws a {@link UsageError} that lists them if several fit. */
+function findByName(name: string, line: number, snapshot: Snapshot): string | undefined {
+  const uris = [...filesByName(snapshot)].flatMap(([path, uri]) =>
+    isNamedBy(path, name) ? fileOf(uri) : [],
+  );
+  if (uris.length < 2) return uris[0];
+  const nameOf = shortNamesOf(snapshot);
+  const places = uris.map((uri) => `${nameOf(uri)}:${line + 1}`).sort();
+  const shown = places.length > MAX_CANDIDATES ? [...places.slice(0, MAX_CANDIDATES), '…'] : places;
+  throw new UsageError(`--at ${name}:${line + 1} fits ${uris.length} files: ${shown.join(', ')}`);
 }

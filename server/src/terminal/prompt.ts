@@ -53,7 +53,7 @@ export async function promptWithoutTime(args: Arguments): Promise<string> {
         ? 'correlate: these logs have no finding. Specify --at TIME or --at FILE:LINE'
         : `--incident ${args.incident}: no such number in these logs`,
     );
-  const subject = 'kind' in finding ? { incident: finding } : { problem: finding };
+  const subject = finding.findingType === 'incident' ? { incident: finding } : { problem: finding };
   return `${await promptAbout(subject, contextOf(snapshot, args))}\n`;
 }
 

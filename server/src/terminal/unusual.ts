@@ -8,10 +8,11 @@ import { findingsToAskAbout, findUnusual, MAX_ROWS } from '../features/unusual/u
 import { unusualScope, unusualTable, unusualTitle } from '../features/unusual/unusualBlocks.ts';
 import { inDocumentLines } from '../files/excerpts/documentLines.ts';
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
+import { shortNamesOf } from '../workspace/places.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
 import { optionalAtSpan, pathsWithAtFile, withoutAtText } from './atOption.ts';
-import { displayPath, warn } from './display.ts';
+import { warn } from './display.ts';
 import { asJson } from './json.ts';
 import { openForDiagnosis, warnAboutUnread, withOtherPrograms } from './openPaths.ts';
 import { reportReadProgress } from './progress.ts';
@@ -58,7 +59,7 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
   }
   const { shown, notes } = await prepareForDisplay(found, snapshot);
   const zone = generalZone(args.settings) ?? mostCommonZone(await snapshot.ensemble());
-  const style = outputStyleFor(zone, displayPath);
+  const style = outputStyleFor(zone, shortNamesOf(snapshot));
   const more = t(
     'More common or further from the trouble, and so left out: {0}. Add --all to list them.',
     shown.omitted,

@@ -36,6 +36,10 @@ it('the timeline gives no all-clear for a server without a log', async () => {
     summaryText({ ...model, lanes, incidents: [], notes: [] }),
     'No incident found among 1 server.',
   );
-  const problems = model.incidents.map((finding) => ({ ...finding, count: 1, brief: [finding.words] }));
+  const problems = model.incidents.map((finding) => ({
+    ...finding,
+    findingType: 'problem' as const,
+    count: 1,
+  }));
   assert.equal(summaryText({ ...model, incidents: [], problems }), '1 problem was found.');
 });

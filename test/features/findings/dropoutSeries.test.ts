@@ -2,7 +2,16 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { outputStyleFor } from '../../../server/src/features/render/incidentBlocks.ts';
 import { overviewBlocks } from '../../../server/src/features/render/overview.ts';
-import { diagnose, type Files, follows, leads, runs, serverLog, starts } from '../../support/diagnosis.ts';
+import {
+  answerForViews,
+  diagnose,
+  type Files,
+  follows,
+  leads,
+  runs,
+  serverLog,
+  starts,
+} from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { dropsOut, logsWith, syslog, timeAt } from '../../support/recurringDropouts.ts';
 import { runCli } from '../../support/terminal.ts';
@@ -63,7 +72,7 @@ describe('a follower that drops out again and again', () => {
 
   it('rules a cause out only if that holds for all of its dropouts', async () => {
     const overviewOf = async (dropouts: readonly Dropout[]): Promise<string> => {
-      const answer = await diagnose(logsOf(1_000, dropouts));
+      const answer = await answerForViews(logsOf(1_000, dropouts));
       const recurrences = answer.recurrences.map((recurrence) => ({ ...recurrence, ruledOut: ['Not GC.'] }));
       return JSON.stringify(overviewBlocks({ ...answer, recurrences }, outputStyleFor('UTC', String)));
     };

@@ -32,7 +32,7 @@ describe('recurring incidents', () => {
     const text = await printed(dropouts);
     assert.match(
       text,
-      /^5 incidents .*\n\nServer 1 dropped out 5 times, for [\d.]+ s\. Cause unknown\. The quorum was kept\. .*#1–5\n/,
+      /^5 incidents .*\n\nServer 1 dropped out 5 times, for [\d.]+ s\. Cause unknown\. ZooKeeper kept its quorum\. .*#1–5\n/,
     );
     assert.equal(text.match(/Next step|What to do/g)?.length, 1);
     assert.equal((await printed(dropouts, '--all')).match(/^\d\. /gm)?.length, 5);

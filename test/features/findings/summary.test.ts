@@ -3,6 +3,7 @@ import { describe, it } from 'node:test';
 import { recurrenceTexts } from '../../../server/src/features/findings/recurrenceTexts.ts';
 import { summarise } from '../../../server/src/features/findings/summary.ts';
 import { timeline } from '../../../server/src/features/timeline/timeline.ts';
+import { describedBy, withHeadline } from '../../../server/src/incidents/statements.ts';
 import type {
   Incident,
   IncidentCause,
@@ -26,13 +27,14 @@ const causeOf = (id: string): IncidentCause => ({
 const common = { from: 0, to: 1_000, ensemble: 'a', title: '', label: '', lines: [] };
 const problem = (id: string): Problem => ({
   ...common,
+  findingType: 'problem',
   count: 1,
   cause: causeOf(id),
-  words: `${id}.`,
-  brief: [`${id}.`],
+  ...describedBy(withHeadline([`${id}.`])),
 });
 const incident = (id: string, parts: Partial<Incident> = {}): Incident => ({
   ...common,
+  findingType: 'incident',
   kind: 'follower-lost',
   first: server,
   cause: causeOf(id),
@@ -40,7 +42,7 @@ const incident = (id: string, parts: Partial<Incident> = {}): Incident => ({
   outages: [],
   noWritesMs: 0,
   sessionsExpired: 0,
-  words: `${id}.`,
+  ...describedBy(withHeadline([`${id}.`])),
   effect: '',
   ...parts,
 });

@@ -99,7 +99,7 @@ export function pageBar(target: PageTarget, answer: IncidentsAnswer | undefined)
     target.is !== 'summary' && link(t('Summary'), SHOW_PAGE, SUMMARY),
     finding &&
       findings.length > 1 &&
-      `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${'kind' in finding ? t('Incident {0}', answer.incidents.indexOf(finding) + 1) : t('Problem')} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
+      `<span>${pagerLink(index - 1, '‹', t('Previous'))} ${finding.findingType === 'incident' ? t('Incident {0}', answer.incidents.indexOf(finding) + 1) : t('Problem')} ${pagerLink(index + 1, '›', t('Next'))}</span>`,
     target.is === 'unusual' && target.about && link(t('Back'), SHOW_PAGE, target.about),
     ...(hasOwnTime && answer.span ? viewLinks(subject) : []),
     finding && !('undated' in finding) && link(t('Correlate'), CORRELATE_INCIDENT, target),

@@ -28,8 +28,8 @@ export function indexOfTarget(target: PageTarget, answer: IncidentsAnswer): numb
     (finding) =>
       finding.from === target.began &&
       (target.is === 'problem'
-        ? !('kind' in finding) && finding.title === target.title
-        : 'kind' in finding && finding.ensemble === target.ensemble),
+        ? finding.findingType !== 'incident' && finding.title === target.title
+        : finding.findingType === 'incident' && finding.ensemble === target.ensemble),
   );
 }
 
@@ -80,7 +80,7 @@ export function subjectOf(
     return recurrence < 0 ? undefined : { answer, recurrence };
   }
   const finding = findingsOf(answer)[index];
-  if (!finding || 'kind' in finding) return finding && { incident: finding };
+  if (!finding || finding.findingType === 'incident') return finding && { incident: finding };
   return { problem: finding, ...('at' in target && { at: target.at }) };
 }
 
@@ -101,6 +101,6 @@ export function promptSubjectOf(
     target.is === 'summary'
       ? (leadingFinding(answer) ?? answer.problems[0])
       : findingsOf(answer)[recurrence?.example ?? index];
-  if (!finding || 'kind' in finding) return finding && { incident: finding };
+  if (!finding || finding.findingType === 'incident') return finding && { incident: finding };
   return { problem: finding, ...('at' in target && { at: target.at }) };
 }

@@ -98,6 +98,7 @@ const diskErrorsOf = ({ mainFiles, ownUris }: ClientLog): CountedLine[] =>
     return lines.map(({ line, stamp }) => ({ uri: log.uri, line, at: clock.toInstant(stamp), hasMore }));
   });
 
+export const PEER_UNREACHABLE = 'peer-unreachable';
 export const START_ATTEMPTS = 'start-attempts';
 
 /** The most serious first. The scan must find the servers' messages anyway, so that counting reads nothing. */
@@ -142,7 +143,7 @@ export const COUNTED: readonly CountedMessage[] = [
       withRepeats(events.filter(({ text }) => text.includes('have not heard from server'))),
     label: () => t('Client: {0}', quoteLog('have not heard from server')),
   },
-  kind('peer-unreachable', () => t('Cannot open channel')),
+  kind(PEER_UNREACHABLE, () => t('Cannot open channel')),
   { id: 'client-refused', linesOf: refusalsOf, label: () => t('Client: {0}', t('Connection refused')) },
   exception('len-error', ': Len error', 'Len error'),
   exception('unreasonable-length', 'Unreasonable length'),

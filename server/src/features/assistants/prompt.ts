@@ -38,7 +38,8 @@ export async function promptAbout(subject: PromptSubject, context: ToolContext):
       : subject.incident;
   if ('undated' in finding) return promptOfUndated(finding, context);
   // A lost quorum also quotes why another server was already out.
-  const since = finding.verdict?.covers ? finding.from - SAME_EVENT_MS : -Infinity;
+  const { kind } = inCorrelation(finding);
+  const since = kind === 'quorum-lost' ? finding.from - SAME_EVENT_MS : -Infinity;
   const { uri, line } = finding.lines.find(({ undated, instant }) => !undated && instant >= since) ?? {};
   const isInLog = uri !== undefined && line !== undefined && snapshot.findAny(uri) !== undefined;
   const around = isInLog ? { uri, line } : { time: new Date(startOf(finding)).toISOString() };
@@ -46,7 +47,7 @@ export async function promptAbout(subject: PromptSubject, context: ToolContext):
 }
 
 const inCorrelation = (finding: Incident | Problem): Incident =>
-  'kind' in finding ? finding : { ...asIncident(finding), from: startOf(finding) };
+  finding.findingType === 'incident' ? finding : { ...asIncident(finding), from: startOf(finding) };
 
 export const promptOfCorrelation = async (answer: Correlation, context: ToolContext): Promise<string> =>
   withQuestion(await correlationText(context, answer, 'chat'), context.snapshot.settings);

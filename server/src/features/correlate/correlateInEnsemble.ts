@@ -85,6 +85,9 @@ export async function withWhatHappenedAround(
       const verdict = incident.verdict && {
         ...incident.verdict,
         words: withEnsembleName(ensembleSnapshot.ensembleName, incident.verdict.words),
+        statements: incident.verdict.statements.map((text, index) =>
+          index === 0 ? withEnsembleName(ensembleSnapshot.ensembleName, text) : text,
+        ),
       };
       withIncident = {
         ...result,

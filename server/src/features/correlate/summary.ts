@@ -81,10 +81,9 @@ export function stateRows(
   // Beside a finding, a bare "unknown" would seem to doubt it.
   const isBare =
     incident !== undefined && state?.writes === 'unknown' && state.details === '' && !state.clients;
+  const isStated = state?.writes === incident?.verdict?.state?.writes && !state?.resumed;
   return [
-    state &&
-      !isBare &&
-      sentences(state.title !== incident?.verdict?.state?.words && state.title, state.details),
+    state && !isBare && sentences(!isStated && state.title, state.details),
     !incident && omissions && t('The analysis is incomplete.'),
     !incident && nearest && t('Nearest finding: {0}, from {1}.', nearest.title, style.dateTime(nearest.from)),
   ].flatMap((row) => row || []);

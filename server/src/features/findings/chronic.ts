@@ -12,7 +12,7 @@ export function mayExplain(condition: Problem, findings: readonly (Incident | Pr
   if (!condition.chronic) return false;
   const explained = findings.filter((finding) => {
     const { cause, ensemble, from, to } = finding;
-    const servers = 'kind' in finding ? suspectsOf(finding) : cause.servers;
+    const servers = finding.findingType === 'incident' ? suspectsOf(finding) : cause.servers;
     return (
       (hasNoCause(cause) || isOnlySymptom(cause) || cause.certainty === 'possible') &&
       !isStopOrKill(cause) &&

@@ -5,6 +5,7 @@ import { hasTransactions } from '../../facts/storage/writes.ts';
 import { disruptionsOf } from '../../incidents/disruptions.ts';
 import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
+import { asContext, asStatements } from '../../incidents/statements.ts';
 import { instant } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -58,7 +59,9 @@ export async function withClientImpact(
         ? await describeDoubleOwnership(incident, expired.get(incident) ?? [], catalogue, clusterIncidents)
         : undefined,
     ].filter((sentence) => sentence !== undefined);
-    return clientImpact.length > 0 ? { ...incident, clientImpact } : incident;
+    if (clientImpact.length === 0) return incident;
+    const statements = [...incident.statements, ...asContext(asStatements('impact', ...clientImpact))];
+    return { ...incident, statements, clientImpact };
   });
 }
 

@@ -3,11 +3,11 @@ import { mayBePlanned } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { lineLocationOf } from '../../facts/evidence.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
+import { asStatements, describedBy } from '../../incidents/statements.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import type { DatedChange } from '../../workspace/notedChanges.ts';
-import { paragraph } from './sentences.ts';
 
 /** Commands that stop ZooKeeper. */
 const STOPS_SERVER =
@@ -56,18 +56,23 @@ export function withPlannedRestarts(
 }
 
 function asPlanned(incident: Incident, note: DatedChange): Incident {
-  const { subject, words, brief = [], cause, open } = incident;
+  const { subject, statements, cause, open } = incident;
   const planned = lineLocationOf(note);
   const isEpisode = isPlannedWork(incident);
   // A command on one host does not explain why several servers stopped together. A server that stays down
   // keeps its advice.
   if (!isEpisode && cause.servers.length > 1) return incident;
-  if (open) return { ...incident, words: paragraph([words, t('The notes record this stop.')]), planned };
+  const withNote = [...statements, ...asStatements('detail', t('The notes record this stop.'))];
+  if (open) return { ...incident, ...describedBy(withNote), planned };
   const { fix: _fix, steps: _steps, ...withoutAdvice } = cause;
   const server = capitalised(formatServerList(cause.servers.map(({ node, myid }) => ({ node, myid }))));
-  const [guess = '', fact] = isEpisode
-    ? [t('This looks planned.'), t('The notes record it as planned.')]
-    : [brief[0], t('{0} was restarted as planned.', server)];
+  const role = isEpisode ? 'guess' : 'headline';
+  const text = isEpisode ? t('The notes record it as planned.') : t('{0} was restarted as planned.', server);
+  const reworded = statements.map((statement) =>
+    statement.role === role ? { ...statement, text } : statement,
+  );
+  // The headline of a lost quorum also names the other servers.
+  const namesOthers = incident.kind === 'quorum-lost';
   const label = t(
     '{0} ({1})',
     incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Restart'),
@@ -78,7 +83,6 @@ function asPlanned(incident: Incident, note: DatedChange): Incident {
     planned,
     cause: withoutAdvice,
     ...titleFrom(label, subject),
-    words: words.replace(guess, () => fact),
-    brief: brief.map((sentence) => (sentence === guess ? fact : sentence)),
+    ...describedBy(namesOthers ? withNote : reworded),
   };
 }

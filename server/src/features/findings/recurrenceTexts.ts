@@ -40,7 +40,7 @@ export interface RepeatedIncidents {
 
 export function recurrenceTexts(
   repeats: RepeatedIncidents,
-): Pick<Recurrence, 'label' | 'title' | 'words' | 'sentences'> {
+): Pick<Recurrence, 'findingType' | 'label' | 'title' | 'words' | 'sentences'> {
   const {
     incidents,
     example,
@@ -104,6 +104,7 @@ export function recurrenceTexts(
     intervalMs !== undefined && t('about every {0}', formatRoughly(intervalMs)),
   ];
   return {
+    findingType: 'recurrence',
     label,
     title: [label, kind !== 'sessions-expired' && server, `${listed}×`].filter(Boolean).join(' · '),
     ...sentenceFields([
@@ -242,7 +243,7 @@ export function impactSentences(
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
     blocking.length > 0 && noWritesText(blocking, mayBeMore, total),
-    incidents.every(({ quorumKept }) => quorumKept) && t('The quorum was kept.'),
+    incidents.every(({ quorumKept }) => quorumKept) && t('ZooKeeper kept its quorum.'),
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),
     incidents.flatMap((incident) => {

@@ -1,6 +1,12 @@
 import { t } from '@vscode/l10n';
 import { categoryOf, explainsErrors, losesData, mayBePlanned } from '../../diagnosis/traits.ts';
 import { capitalised } from '../../facts/names.ts';
+import {
+  asStatements,
+  distinctStatements,
+  withHeadline,
+  withRoleChanged,
+} from '../../incidents/statements.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { isPlannedWork, isStopOrKill, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type {
@@ -10,6 +16,7 @@ import type {
   IncidentsAnswer,
   Problem,
   Recurrence,
+  Statement,
   SummaryEntry,
 } from '../../protocol/incidents.ts';
 import { mayExplain } from './chronic.ts';
@@ -106,7 +113,7 @@ const isLasting = ({ harm }: SummaryEntry): boolean => harm === 'data' || harm =
 const isBriefAndUnexplained = ([finding, second]: readonly (Incident | Problem)[]): boolean =>
   !second &&
   finding !== undefined &&
-  'kind' in finding &&
+  finding.findingType === 'incident' &&
   isUnknownCause(finding.cause) &&
   finding.sessionsExpired === 0 &&
   !isLongWriteStop(finding) &&
@@ -171,19 +178,42 @@ function incidentCandidate(
   const harm = recurrence && ownHarm === 'other' ? 'recurring' : ownHarm;
   const dataLoss = losesData(worst.cause) ? undefined : worst.alsoSeen.find(losesData);
   const cause = dataLoss ?? recurrence?.cause ?? worst.cause;
-  const texts = sentenceFields([
-    dataLoss &&
-      t('{0}: {1}.', capitalised(formatServers(dataLoss.servers)), dataLoss.words.replace(/\.$/, '')),
-    ...(recurrence
-      ? (recurrence.sentences ?? [recurrence.words])
-      : withRepeats([...(worst.brief ?? [worst.words]), ...(worst.clientImpact ?? [])], worst, incidents)),
-    aggravationText(incidents),
+  const own = recurrence
+    ? withHeadline(recurrence.sentences)
+    : withRepeats(briefStatements(worst, incidents.length === 1), worst, incidents);
+  const texts = entryFields([
+    ...(dataLoss ? afterDataLoss(dataLoss, own) : own),
+    ...asStatements('remark', aggravationText(incidents)),
   ]);
   return {
     entry: { ...texts, cause, harm, incidents: [...indexes], ...(recurrence && { recurrence: index }) },
     rank: rankOf(harm, worst, incidents),
     weights: weightsOf(incidents, cause, recurrence !== undefined),
   };
+}
+
+/** Chooses what a summary says of a finding. Its context is left out if the entry stands for other occurrences too. */
+const briefStatements = ({ statements }: Incident | Problem, isOnlyOne: boolean): Statement[] =>
+  statements.filter(
+    ({ role, isBrief, isContext }) => isBrief ?? (isContext && (isOnlyOne || role === 'impact')),
+  );
+
+/** Makes lost data the headline, before the fault that it was seen with. */
+const afterDataLoss = ({ servers, words }: IncidentCause, statements: readonly Statement[]): Statement[] => [
+  ...withHeadline([t('{0}: {1}.', capitalised(formatServers(servers)), words.replace(/\.$/, ''))]),
+  ...withRoleChanged(withRoleChanged(statements, 'headline', 'detail'), 'state', 'impact').filter(
+    ({ role }) => role !== 'before',
+  ),
+];
+
+/** Computes the texts of an entry. The released ones do not have what only the verdict says. */
+function entryFields(
+  statements: readonly Statement[],
+): Pick<SummaryEntry, 'statements' | 'words' | 'sentences'> {
+  const released = statements.filter(
+    ({ role, isContext }) => !isContext || (role !== 'state' && role !== 'before'),
+  );
+  return { ...sentenceFields(released.map(({ text }) => text)), statements: distinctStatements(statements) };
 }
 
 function weightsOf(incidents: readonly Incident[], cause: IncidentCause, recurs: boolean): number[] {
@@ -218,15 +248,18 @@ function seriesCandidate(
   // One unexplained dropout does not hide the advice for the others.
   const advised = isLasting(entry) || entry.incidents.length > 1 ? entry : (known?.entry ?? entry);
   // What is not over comes first. A recurrence would begin with a second total.
-  const lasting = entry.harm === 'data' ? entry.sentences : mostHarmful(incidents).brief;
+  const lasting =
+    entry.harm === 'data'
+      ? entry.statements
+      : mostHarmful(incidents).statements.filter(({ isBrief }) => isBrief);
   return {
     entry: {
       ...advised,
       title,
-      ...sentenceFields(
+      ...entryFields(
         isLasting(entry)
-          ? [...(lasting ?? []), ...sentences]
-          : [...sentences, longestOutageText(incidents), ...impactSentences(incidents)],
+          ? [...lasting, ...asStatements('detail', ...sentences)]
+          : withHeadline([...sentences, longestOutageText(incidents), ...impactSentences(incidents)]),
       ),
       ...(sharedCause && !isLasting(entry) && { cause: sharedCause }),
       harm: entry.harm === 'other' ? 'recurring' : entry.harm,
@@ -239,20 +272,21 @@ function seriesCandidate(
 
 /** Adds the other incidents of a group to the sentences about the worst. */
 function withRepeats(
-  sentences: readonly string[],
+  statements: readonly Statement[],
   worst: Incident,
   incidents: readonly Incident[],
-): string[] {
+): Statement[] {
   const name = capitalised(formatServers([worst.first]));
   const isTwice =
     incidents.length === 2 &&
     incidents.every(
-      (incident) => incident.brief?.[0] === sentences[0] && lengthText(incident) === lengthText(worst),
+      (incident) => incident.brief[0] === worst.brief[0] && lengthText(incident) === lengthText(worst),
     );
-  if (!isTwice || isPlannedWork(worst)) return [...sentences, repeatsText(worst, incidents) ?? ''];
+  if (!isTwice || isPlannedWork(worst))
+    return [...statements, ...asStatements('detail', repeatsText(worst, incidents))];
   return worst.plainDropout
-    ? [t('{0} dropped out twice.', name), ...sentences.slice(1)]
-    : [...sentences, t('This happened twice.')];
+    ? [...withHeadline([t('{0} dropped out twice.', name)]), ...statements.slice(1)]
+    : [...statements, ...asStatements('detail', t('This happened twice.'))];
 }
 
 /** Describes the other incidents of a group that is no recurrence. */
@@ -273,11 +307,11 @@ function repeatsText(worst: Incident, incidents: readonly Incident[]): string | 
 }
 
 function problemCandidate(problem: Problem, index: number): SummaryCandidate {
-  const { brief, cause, clientImpact = [], count } = problem;
+  const { cause, clientImpact = [], count } = problem;
   const harm = harmOfProblem(problem);
   return {
     entry: {
-      ...sentenceFields([...brief, ...clientImpact]),
+      ...entryFields([...briefStatements(problem, count === 1), ...asStatements('impact', ...clientImpact)]),
       cause,
       harm,
       incidents: [],

@@ -1,12 +1,10 @@
 // What the lines of a short input add to each other, once every reading has offered its findings.
-import { sentences } from '../../advice/step.ts';
-import { handshakeGuess } from '../../diagnosis/rules/clientLog/handshake.ts';
-import { unreachableGuess } from '../../diagnosis/rules/clientLog/unreachable.ts';
 import { isOfClients } from '../../diagnosis/traits.ts';
 import type { ExcerptRecord } from '../../facts/excerpts/excerptRecords.ts';
 import { MAX_EVENT_MS } from '../../facts/history/logCoverage.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
+import { describedBy } from '../../incidents/statements.ts';
 import type { Span } from '../../log/instant.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
@@ -30,14 +28,16 @@ export async function withOtherLines(
   const findings = [...answer.incidents, ...answer.problems];
   if (findings.length === 0 || !answer.fromShortInput) return answer;
   const ofServers = findings.filter(
-    (finding) => finding.cause.servers.length > 0 || ('outages' in finding && finding.outages.length > 0),
+    (finding) =>
+      finding.cause.servers.length > 0 || (finding.findingType === 'incident' && finding.outages.length > 0),
   );
   const cited = [...findings.flatMap(({ lines }) => lines), ...(answer.otherWarnings ?? [])];
   const isCited = ({ uri, line, endLine }: ExcerptRecord): boolean =>
     cited.some((own) => fileOf(own.uri) === fileOf(uri) && line <= own.line && own.line <= endLine);
   // A server that fails logs many warnings, which add nothing.
   const failures = ofServers.filter(
-    (finding) => 'kind' in finding || (!isOfClients(finding.cause) && !isUnknownCause(finding.cause)),
+    (finding) =>
+      finding.findingType === 'incident' || (!isOfClients(finding.cause) && !isUnknownCause(finding.cause)),
   );
   const isWanted = ({ at }: ExcerptRecord): boolean =>
     span.from <= at && at <= span.to && !failures.some((failure) => isNear(failure, { from: at, to: at }));
@@ -46,19 +46,14 @@ export async function withOtherLines(
     notes.push(...(await uncitedLineNotes((await findIncidents(ensemble)).cluster, isCited, isWanted)));
   return {
     ...answer,
+    // A client's list of what may be wrong with the server is then out of date.
     problems: answer.problems.map((problem) =>
-      ofServers.some((other) => isNear(other, problem)) ? withoutGuess(problem) : problem,
+      ofServers.some((other) => isNear(other, problem))
+        ? { ...problem, ...describedBy(problem.statements.filter(({ role }) => role !== 'guess')) }
+        : problem,
     ),
     notes: [...new Set([...(answer.omissions ?? []), ...notes, ...answer.notes])].filter(
       (note) => ofServers.length === 0 || note !== onlyClientsNote(),
     ),
   };
-}
-
-/** Removes the list of what may be wrong with the server. */
-function withoutGuess(problem: Problem): Problem {
-  const guess = [unreachableGuess(), handshakeGuess()].find((text) => problem.words.includes(text));
-  return guess
-    ? { ...problem, words: sentences(...problem.words.split(guess).map((part) => part.trim())) }
-    : problem;
 }

@@ -23,7 +23,7 @@ function claimOf(finding: Incident | Problem): Claim {
   const servers = cause.servers.length > 0 ? cause.servers : lines;
   return {
     ...cause,
-    isIncident: 'kind' in finding,
+    isIncident: finding.findingType === 'incident',
     span: 'undated' in finding ? undefined : finding,
     servers: servers.flatMap(({ myid }) => myid ?? []),
     lines: [cause.at ?? [], lines].flat().map(({ uri, line }) => ({ uri: fileOf(uri), line })),

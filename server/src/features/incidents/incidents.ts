@@ -144,9 +144,9 @@ async function incidentsOfEnsemble(
   const concluded = await withVerdicts([...described, ...problems], requested, snapshot, control);
   const findings = {
     recurrences,
-    incidents: concluded.filter((finding) => 'kind' in finding),
+    incidents: concluded.filter((finding) => finding.findingType === 'incident'),
     ...(totalOutages !== undefined && { totalOutages }),
-    problems: concluded.filter((finding) => 'count' in finding),
+    problems: concluded.filter((finding) => finding.findingType === 'problem'),
   };
   return {
     summary: summarise(findings),

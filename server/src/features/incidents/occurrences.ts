@@ -5,6 +5,7 @@ import { enclosingSpan } from '../../facts/omissions.ts';
 import type { ClientLog } from '../../facts/sessions/clientLogs.ts';
 import { MAX_FAILURE_GAP_MS } from '../../facts/sessions/episodes.ts';
 import { lossOf } from '../../facts/sessions/witnesses.ts';
+import { describedBy } from '../../incidents/statements.ts';
 import type { Span } from '../../log/instant.ts';
 import { isInPivot, type PivotPlace } from '../../protocol/correlationLayout.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
@@ -167,21 +168,18 @@ export const asIncident = ({
   count,
   atLeast,
   cause,
-  words,
-  brief,
-  impact,
+  statements,
   verdict,
   precededBy,
   lines,
   ...problem
 }: Problem): Incident => ({
+  findingType: 'incident',
   ensemble,
   from,
   to,
   cause,
-  words,
-  brief,
-  ...(impact && { impact }),
+  ...describedBy(statements),
   ...(verdict && { verdict }),
   ...(precededBy && { precededBy }),
   ...titleIn(problem),

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { presentSentences, sentences } from '../../advice/step.ts';
+import { presentSentences } from '../../advice/step.ts';
 import { diagnoseProblems } from '../../diagnosis/diagnose.ts';
 import {
   diagnoseExcerpts,
@@ -30,6 +30,7 @@ import {
 } from '../../facts/sessions/clientLogs.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf, serversWithCause } from '../../incidents/mainCause.ts';
+import { describedBy, withHeadline } from '../../incidents/statements.ts';
 import { titleWithServers } from '../../incidents/titles.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
@@ -305,6 +306,7 @@ export async function toProtocolProblem(
       : titleFrom(plainLabel, name, label);
   const lines = await readEvidence(evidence, cluster, control);
   return {
+    findingType: 'problem',
     ensemble: cluster.ensemble.name,
     from,
     to,
@@ -314,8 +316,7 @@ export async function toProtocolProblem(
     ...(count >= MIN_CHRONIC_COUNT &&
       servers.some(({ timeoutMs }) => longestStallMs >= timeoutMs / 2) && { chronic: true }),
     cause: await toProtocolCause(problem, cluster),
-    words: sentences(...all),
-    brief: all.slice(0, 2),
+    ...describedBy(withHeadline(all, 2)),
     ...(client && { harm: harmToClient(problem, count, harmsClients(problem)) }),
     ...title,
     lines,

@@ -1,23 +1,20 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../advice/step.ts';
 import { lateStartOf } from '../../diagnosis/lateStarts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../../diagnosis/rule.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { absenceOf } from '../../facts/history/absence.ts';
 import { serverName } from '../../facts/names.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
-import { MIN_NOTICEABLE_MS } from '../../incidents/boundTexts.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { incidentEvidence } from '../../incidents/evidence.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
-import { quorumImpact } from '../../incidents/impactTexts.ts';
-import { type IncidentTexts, incidentTexts } from '../../incidents/incidentTexts.ts';
-import { lostQuorumHeadline } from '../../incidents/lostQuorum.ts';
+import { incidentTexts } from '../../incidents/incidentTexts.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
+import { asStatements, describedBy, verdictFrom } from '../../incidents/statements.ts';
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
 import { instant, type Interval } from '../../log/instant.ts';
-import type { FindingVerdict, Incident, IncidentCause, Outage } from '../../protocol/incidents.ts';
+import type { Incident, IncidentCause, Outage } from '../../protocol/incidents.ts';
 import { capturingServers } from '../../protocol/traffic.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { leaderBeyondFailedLink } from '../findings/failedLinks.ts';
@@ -51,6 +48,10 @@ async function describeIncident(
   // The last record of a process may itself be an expiry.
   const afterLastRecord = primary.nextRole.startsAtLastRecord ? instant(from + 1) : from;
   const texts = incidentTexts(found, cluster);
+  const statements = [
+    ...texts.statements,
+    ...asStatements('detail', await unassignedLogsText(found, cluster)),
+  ];
   const measured = await incidentTraffic(found, cluster, control);
   const capturedOn = capturingServers(measured);
   const convertCause = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
@@ -66,6 +67,7 @@ async function describeIncident(
     );
   const [remark] = await Promise.all(alsoSeen.filter(({ isRemark }) => isRemark).map(convertCause));
   return {
+    findingType: 'incident',
     from,
     to,
     ...(outages.some(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown) ? { open: true as const } : {}),
@@ -91,26 +93,12 @@ async function describeIncident(
     sessionsExpired: countExpiredIn(found.restarts ?? [{ from: afterLastRecord, to }], cluster),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),
     ...texts,
-    verdict: verdictOf(found, texts, cluster),
-    words: sentences(texts.words, await unassignedLogsText(found, cluster)),
+    impact: [],
+    ...describedBy(statements),
+    verdict: verdictFrom(statements),
     lines: await incidentEvidence(found, cluster, control),
     ...measured,
   };
-}
-
-/** Builds the verdict as far as the servers' logs give it. */
-function verdictOf(found: DiagnosedIncident, texts: IncidentTexts, cluster: Cluster): FindingVerdict {
-  const { sentence = '', isUnknown } = quorumImpact(found, cluster) ?? {};
-  const isStated =
-    !isUnknown && found.noWrites.atMostMs >= MIN_NOTICEABLE_MS && texts.impact?.includes(sentence);
-  const state: FindingVerdict['state'] = texts.quorumKept
-    ? { writes: 'yes', words: t('ZooKeeper kept its quorum.') }
-    : isStated
-      ? { writes: 'no', words: sentence }
-      : undefined;
-  const first = texts.brief?.[0] ?? texts.words;
-  const about = lostQuorumHeadline(first, found, cluster) ?? { headline: first };
-  return { ...(state && { state }), ...about, words: sentences(state?.words, about.headline) };
 }
 
 /** Counts each session once that expired in one of the steps of an incident, which are in time order. */
@@ -161,7 +149,9 @@ export async function burstToIncident(burst: ExpiredSessions, cluster: Cluster):
   const { server, first, from, to, count, cause } = burst;
   const at = { uri: first.uri, line: first.line };
   const title = t('{0} expired the first of these sessions', serverName(server));
+  const texts = expiredTexts(burst);
   return {
+    findingType: 'incident',
     from: cause.since ?? from,
     to,
     kind: 'sessions-expired',
@@ -172,7 +162,8 @@ export async function burstToIncident(burst: ExpiredSessions, cluster: Cluster):
     outages: [],
     noWritesMs: 0,
     sessionsExpired: count,
-    ...expiredTexts(burst),
+    ...texts,
+    ...describedBy(texts.statements),
     // ZooKeeper always logs these lines at INFO.
     lines: [
       {

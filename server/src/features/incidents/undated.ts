@@ -1,9 +1,9 @@
 import { t } from '@vscode/l10n';
-import { presentSentences, sentences } from '../../advice/step.ts';
 import { titleIn } from '../../protocol/title.ts';
 import { capitalised, serverName } from '../../facts/names.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf } from '../../incidents/mainCause.ts';
+import { describedBy, withHeadline } from '../../incidents/statements.ts';
 import { titleWithServers } from '../../incidents/titles.ts';
 import type { StandIn } from '../../log/format.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
@@ -137,9 +137,9 @@ export async function asProblem(incident: Incident, snapshot: Snapshot): Promise
   const sentence = main
     ? t('{0} {1}.', capitalised(serverName(main.outage.server)), main.cause.verbPhrase.replace(/\.$/, ''))
     : incident.title;
-  const brief = presentSentences([sentence, main?.cause.detail]);
+  const description = describedBy(withHeadline([sentence, main?.cause.detail, main?.cause.remark]));
   const title = main ? titleWithServers(main.cause.label, [main.outage.server]) : titleIn(incident);
-  return { ensemble, from, to, count: 1, cause, words: sentences(...brief), brief, ...title, lines };
+  return { findingType: 'problem', ensemble, from, to, count: 1, cause, ...description, ...title, lines };
 }
 
 function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
@@ -158,6 +158,7 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
   } = problem;
   return {
     ...rest,
+    statements: problem.statements.filter(({ role }) => role !== 'state' && role !== 'before'),
     from: 0,
     to: 0,
     undated: true,

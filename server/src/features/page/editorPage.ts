@@ -10,6 +10,7 @@ import {
 import { visibleText } from '../../protocol/visibleText.ts';
 import { offsetText } from '../../protocol/zoneTexts.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { shortNamesOf } from '../../workspace/places.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { explain } from '../incidents/explain.ts';
@@ -72,8 +73,9 @@ export async function editorPage(
     return renderPage(await znodesPage(about.znodes, await snapshot.complete(), control), new Map());
   const uris = new Map<string, string>();
   const archive = commonArchive(snapshot);
+  const shortNameOf = shortNamesOf(snapshot);
   const nameOf = (uri: string): string => {
-    const path = snapshot.nameOf(uri);
+    const path = shortNameOf(uri);
     const name = path.startsWith(archive) ? path.slice(archive.length) : path;
     uris.set(name, uri);
     return name;

@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { sentences } from '../../advice/step.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
 import { trafficRows } from '../../protocol/traffic.ts';
 import {
@@ -20,14 +21,14 @@ export function findingPage(
   details: readonly OutputBlock[],
   isDraft = false,
 ): Page {
-  const { title, verdict, text } = withSentenceAsTitle(finding);
+  const { title, verdict, headline, text } = withSentenceAsTitle(finding);
   const { leading, rest } = splitAtStory(finding);
   return {
     title,
     verdict,
     label: finding.title,
     blocks: [
-      ...[startText, text].filter(Boolean).map((paragraph) => ({ text: paragraph })),
+      ...[startText, sentences(headline, text)].filter(Boolean).map((paragraph) => ({ text: paragraph })),
       ...(leading.length > 0 ? [{ fields: leading }] : []),
       ...(isDraft ? [{ text: t('Reading logs…') }] : [...fieldSections(rest), ...details]),
     ],

@@ -47,7 +47,7 @@ function withLinks<Holder extends { readonly cause: IncidentCause }>(
     const words = step.linkToUnusual;
     return words === undefined ? step : { words, link: linkToUnusual(pageTargetOf(first)) };
   });
-  if ('kind' in finding && isUnknownCause(cause))
+  if (finding.findingType === 'incident' && isUnknownCause(cause))
     steps.unshift({
       words: t('Open All Logs to see what came just before.'),
       link: commandLink(PAGE_COMMANDS.allLogs, { around: finding.from }),

@@ -38,7 +38,7 @@ export async function roleCharts(
     if (incidents.length === 0) continue;
     const span = spanAround(incidents);
     const pauses = single ? await serverPausesIn(cluster, span, control) : [];
-    const outages = incidents.filter((finding) => 'kind' in finding);
+    const outages = incidents.filter((finding) => finding.findingType === 'incident');
     const servers = serversToDraw(cluster, outages).map((server) => ({
       node: server.node,
       ...(server.myid !== undefined && { myid: server.myid }),
@@ -49,7 +49,8 @@ export async function roleCharts(
     if (!servers.some(({ roles }) => roles.some(({ role }) => role !== 'unknown'))) continue;
     if (incidents.length < all.length) charts.push({ text: t('Ensemble {0}', cluster.ensemble.name) });
     const noWrites = writeStops(outages, history);
-    const lanes = single && !('kind' in single) ? await clientLanes(ensembleSnapshot, found, control) : [];
+    const lanes =
+      single && single.findingType !== 'incident' ? await clientLanes(ensembleSnapshot, found, control) : [];
     const quoted = clientsOf(cluster).filter(({ id }) => single?.lines.some(({ node }) => node === id));
     const clients = lanes.filter(
       ({ name }) => name === single?.subject || quoted.some((client) => client.name === name),

@@ -43,13 +43,13 @@ export function recurrencePage(
 ): Page {
   const recurrence = answer.recurrences[index];
   if (!recurrence) throw new CannotAnswer(t('No incident found in these logs.'));
-  const entry = recurrenceEntry(recurrence, answer, style);
+  const entry = recurrenceEntry(recurrence, { ...answer, summary: [] }, style);
   const maxOccurrences = Math.max(...answer.recurrences.map(({ incidents }) => incidents.length));
   // Whether a change helped is judged only on the most frequent recurrence, so only its page lists changes.
   const changes =
     recurrence.incidents.length === maxOccurrences ? changeBlocks(answer, withWholeSeconds(style)) : [];
   return findingPage(
-    { ...entry, text: recurrence.words },
+    entry,
     withAssumedMark(entry.prefix, answer.zoneAssumed && answer.ensembles.length === 1),
     [...moreUnusual, ...changes, ...recordingScriptBlocks([recurrence])],
     isDraft,

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { statementsOf } from '../../protocol/findingVerdict.ts';
+import { sentences } from '../../advice/step.ts';
 import type { FindingVerdict, Step } from '../../protocol/incidents.ts';
 import type { PageTarget } from '../../protocol/page.ts';
 import { textWidth } from '../../protocol/textWidth.ts';
@@ -99,11 +99,10 @@ export interface Entry {
   readonly from?: number;
   /** A short label, for formats that have headings. */
   readonly title: string;
-  /** What happened, and why. Empty if the summary above says it. */
+  /** The details, which follow the headline or the verdict. */
   readonly text: string;
-  /** The sentence with which `text` begins. */
+  /** What happened. Absent if there is a verdict, or the summary above says it. */
   readonly headline?: string | undefined;
-  /** It comes before `text`, which then has only the details. */
   readonly verdict?: FindingVerdict | undefined;
   readonly fields: readonly LabelledField[];
   /** Identifies the entry for links from the overview. */
@@ -119,8 +118,8 @@ export interface OverviewRow {
   /** Its start, and its ensemble if there are several. */
   readonly time: string;
   readonly title: string;
-  /** Set if the title is a verdict. */
-  readonly verdict?: FindingVerdict | undefined;
+  /** Set if the title begins a verdict. Each of its statements gets a line. */
+  readonly lead?: readonly string[] | undefined;
   readonly text: string;
   readonly target: PageTarget;
   readonly fields?: readonly LabelledField[];
@@ -171,14 +170,14 @@ const MAX_HEADING_WIDTH = 80;
 
 /** Makes a short first sentence the title, so that heading and text do not say the same. */
 export function withSentenceAsTitle(entry: Entry): Entry {
-  const first = entry.headline;
-  if (!first || !entry.text.startsWith(first) || textWidth(first) > MAX_HEADING_WIDTH) return entry;
-  return { ...entry, title: first.replace(/[.。]$/, ''), text: entry.text.slice(first.length).trim() };
+  const { headline } = entry;
+  if (!headline || textWidth(headline) > MAX_HEADING_WIDTH) return entry;
+  return { ...entry, title: headline.replace(/[.。]$/, ''), headline: undefined };
 }
 
 /** Lists the statements of an entry's verdict, and then its text. Each begins a line. */
-export const entryTexts = ({ verdict, text }: Pick<Entry, 'verdict' | 'text'>): string[] =>
-  [...(verdict ? statementsOf(verdict) : []), text].filter(Boolean);
+export const entryTexts = ({ verdict, headline, text }: Entry): string[] =>
+  [...(verdict?.statements ?? []), sentences(headline, text)].filter(Boolean);
 
 /** Splits the fields of an entry into those before its story, and the story with all that follows. */
 export function splitAtStory({ fields }: Entry): { leading: LabelledField[]; rest: LabelledField[] } {

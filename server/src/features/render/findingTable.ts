@@ -33,7 +33,7 @@ export const isLongAnswer = ({ incidents, problems, fromExcerpts }: Findings): b
 /** The order of the rows. */
 const CLASSES = ['ongoing', 'data', 'fault', 'sessions', 'stop', 'other', 'set-up'] as const;
 
-const isIncident = (finding: Finding): finding is Incident => 'kind' in finding;
+const isIncident = (finding: Finding): finding is Incident => finding.findingType === 'incident';
 
 /** A single server has no quorum to lose. */
 const hasLostQuorum = ({ kind, noWrites, ensemble }: Incident, { extents = [] }: Findings): boolean =>

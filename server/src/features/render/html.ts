@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { statementsOf } from '../../protocol/findingVerdict.ts';
 import type { PageTarget } from '../../protocol/page.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { escapeHtml } from './escapeHtml.ts';
@@ -49,14 +48,13 @@ export interface Links {
 
 /** Writes the title and the blocks of a page. */
 export const htmlBody = (page: Page, links?: Links): string =>
-  [`<h1>${renderTitle(page)}</h1>`, ...page.blocks.map((block) => renderBlock(block, links))].join('\n');
+  [
+    `<h1>${renderTitle(page.title, page.verdict?.statements)}</h1>`,
+    ...page.blocks.map((block) => renderBlock(block, links)),
+  ].join('\n');
 
-const renderTitle = ({ title, verdict }: Pick<Page, 'title' | 'verdict'>): string =>
-  verdict
-    ? statementsOf(verdict)
-        .map((text) => `<span class="statement">${sentence(text)}</span>`)
-        .join(' ')
-    : sentence(title);
+const renderTitle = (title: string, statements: readonly string[] | undefined): string =>
+  statements?.map((text) => `<span class="statement">${sentence(text)}</span>`).join(' ') ?? sentence(title);
 
 const code = (text: string): string => `<code>${escapeHtml(text)}</code>`;
 
@@ -117,8 +115,8 @@ function renderOverview(
   areHeadlines: boolean,
   links: Links | undefined,
 ): string {
-  const body = rows.map(({ marker, pages, time, title, verdict, text, target, fields = [] }) => {
-    const link = `<a href="${escapeHtml(links?.toPage(target) ?? `#${anchorOf(target)}`)}">${renderTitle({ title, verdict })}</a>`;
+  const body = rows.map(({ marker, pages, time, title, lead, text, target, fields = [] }) => {
+    const link = `<a href="${escapeHtml(links?.toPage(target) ?? `#${anchorOf(target)}`)}">${renderTitle(title, lead)}</a>`;
     const details = fields.length > 0 ? renderFields(fields, 'entry', links) : '';
     const cells = areHeadlines ? `<td>${link} ${sentence(text)}</td>` : `<td>${link}</td>${renderCell(text)}`;
     const numbers = pages && links ? linkedNumbers(marker, pages, links) : escapeHtml(marker);
@@ -129,13 +127,13 @@ function renderOverview(
 }
 
 function renderEntry(entry: Entry, links: Links | undefined): string {
-  const { prefix, title, verdict, text, fields, target } =
-    entry.prefix === '' ? entry : withSentenceAsTitle(entry);
+  const shown = entry.prefix === '' ? entry : withSentenceAsTitle(entry);
+  const { prefix, title, fields, target } = shown;
   const id = target && !links ? ` id="${anchorOf(target)}"` : '';
   // Only plain text needs the `!` that marks the start of a problem.
   const parts = [prefix.replace(/^! ?/, ''), title].filter(Boolean);
   const heading = prefix === '' ? '' : `<h3${id}>${sentence(parts.join(' · '))}</h3>`;
-  const lines = entryTexts({ verdict, text }).map(sentence).join('<br>\n');
+  const lines = entryTexts(shown).map(sentence).join('<br>\n');
   return `${heading}${lines && `<p>${lines}</p>`}${renderFields(fields, 'entry', links)}`;
 }
 

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { START_ATTEMPTS } from '../../facts/messages/countedMessages.ts';
+import { PEER_UNREACHABLE, START_ATTEMPTS } from '../../facts/messages/countedMessages.ts';
 import { formatServerList } from '../../facts/names.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LogExtent, LogLineCount } from '../../protocol/logLines.ts';
@@ -15,10 +15,20 @@ import { columnTime, countTable, minuteText, withEnsemble } from './overviewColu
 
 // What the logs say by themselves, without a diagnosis.
 
-/** Lays out the counted lines. Counts of excerpts mean nothing, and starts alone are no trouble. */
+/** The servers of an ensemble come up within this time of each other. */
+const START_SPREAD_MS = 60_000;
+
+/** Whether a row has only what a normal start logs: a server cannot reach the peers that start after it. */
+function isOfNormalStart({ id, from, to, ensemble }: LogLineCount, all: readonly LogLineCount[]): boolean {
+  if (id !== PEER_UNREACHABLE) return id === START_ATTEMPTS;
+  const starts = all.find((row) => row.id === START_ATTEMPTS && row.ensemble === ensemble);
+  return starts !== undefined && from >= starts.from && to <= starts.from + START_SPREAD_MS;
+}
+
+/** Lays out the counted lines. Counts of excerpts mean nothing, and a normal start alone is no trouble. */
 export function logLineBlocks(findings: Findings, style: OutputStyle): OutputBlock[] {
   const { logLines = [], fromExcerpts, fromShortInput, ensembles } = findings;
-  if (fromExcerpts || fromShortInput || logLines.every(({ id }) => id === START_ATTEMPTS)) return [];
+  if (fromExcerpts || fromShortInput || logLines.every((row) => isOfNormalStart(row, logLines))) return [];
   const time = columnTime(findings, style);
   const countOf = ({ count, atLeast }: LogLineCount): string => `${atLeast ? '≥ ' : ''}${count}`;
   const hasWriters =

@@ -1,4 +1,3 @@
-import { statementsOf } from '../../protocol/findingVerdict.ts';
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { escapeMarkdown, inlineCode } from '../text/markdown.ts';
@@ -19,7 +18,7 @@ import { quoteTable, type Table } from './tables.ts';
 /** Writes a page as Markdown, without its picture. `level` is the heading level of the title. */
 export function asMarkdown({ title, verdict, blocks }: Page, level = 1): string {
   // A heading has one line, so the other statements of a verdict follow it.
-  const others = verdict ? statementsOf(verdict).filter((text) => text !== verdict.headline) : [];
+  const others = verdict ? verdict.statements.filter((text) => text !== verdict.headline) : [];
   const heading = renderHeading(verdict?.headline.replace(/[.。]$/, '') ?? title, level);
   return `${[heading, ...others.map(sentence), ...blocks.flatMap((block) => renderBlock(block, level + 1))].join('\n\n')}\n`;
 }
@@ -53,10 +52,10 @@ function renderBlock(block: OutputBlock, level: number): string[] {
 const renderOverviewRow = ({ marker, time, title, text }: OverviewRow, separator: string): string =>
   `- ${[sentence([title, text].filter(Boolean).join(separator)), escapeMarkdown(time), escapeMarkdown(marker)].filter(Boolean).join(' · ')}`;
 
-const renderEntry = ({ prefix, title, verdict, text, fields }: Entry, level: number): string[] => [
-  ...(prefix === '' ? [] : [renderHeading(`${prefix} · ${title}`, level)]),
-  ...entryTexts({ verdict, text }).map(sentence),
-  ...fields.map((field) => renderField(field)),
+const renderEntry = (entry: Entry, level: number): string[] => [
+  ...(entry.prefix === '' ? [] : [renderHeading(`${entry.prefix} · ${entry.title}`, level)]),
+  ...entryTexts(entry).map(sentence),
+  ...entry.fields.map((field) => renderField(field)),
 ];
 
 function renderField(field: LabelledField, indent = ''): string {

@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { statementsOf } from '../../protocol/findingVerdict.ts';
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
@@ -9,7 +8,6 @@ import {
   type OutputBlock,
   type Cell,
   cellText,
-  entryTexts,
   isCodeCell,
   type Entry,
   type LabelledField,
@@ -84,11 +82,11 @@ function overviewLines(rows: readonly OverviewRow[], areHeadlines = false): stri
   const [timeWidth, titleWidth] = [widthOf('time'), widthOf('title')];
   const room = lineWidth - timeWidth - widthOf('marker') - 4;
   const hasTextColumn = !areHeadlines && titleWidth + MIN_COLUMN_WIDTH <= room;
-  return rows.flatMap(({ marker, time, title, verdict, text, fields = [] }) => {
-    const [label = '', ...more] = verdict
-      ? entryTexts({ verdict, text })
+  return rows.flatMap(({ marker, time, title, lead, text, fields = [] }) => {
+    const [label = '', ...more] = lead
+      ? [...lead, text].filter(Boolean)
       : [areHeadlines ? paragraph([title, text]) : [title, text].filter(Boolean).join(' · ')];
-    const below = [...more.flatMap((line) => wrap('  ', line, '    ')), ...fieldLines(fields, '   ')];
+    const below = [...more.flatMap((line) => wrap('  ', line, '  ')), ...fieldLines(fields, '   ')];
     if (room < MIN_SENTENCE_WIDTH)
       return [...wrap('', `${label} (${[time, marker].filter(Boolean).join(t(', '))})`, '  '), ...below];
     const [first = '', ...rest] = hasTextColumn
@@ -98,10 +96,14 @@ function overviewLines(rows: readonly OverviewRow[], areHeadlines = false): stri
   });
 }
 
-function entryLines({ prefix, title, text, fields, verdict }: Entry): string[] {
+function entryLines({ prefix, title, headline, text, fields, verdict }: Entry): string[] {
   const indent = prefix === '' ? '  ' : '   ';
-  if (!verdict) return [...wrap(`${prefix}  `, text || title, indent), ...fieldLines(fields, indent)];
-  const [first = '', ...rest] = statementsOf(verdict);
+  if (!verdict)
+    return [
+      ...wrap(`${prefix}  `, paragraph([headline, text]) || title, indent),
+      ...fieldLines(fields, indent),
+    ];
+  const [first = '', ...rest] = verdict.statements;
   return [
     ...wrap(`${prefix}  `, first, `${indent}  `),
     ...rest.flatMap((statement) => wrap(indent, statement, `${indent}  `)),

@@ -70,7 +70,7 @@ export async function buildReport(
     const reportOfEnsemble = await ensembleReport(
       ensembleSnapshot,
       span,
-      requested ? [requested].filter((finding) => 'kind' in finding) : ownIncidents,
+      requested ? [requested].filter((finding) => finding.findingType === 'incident') : ownIncidents,
       requested && isProblem(requested) ? { ...ownAnswer, problems: [requested] } : ownAnswer,
       control,
     );
@@ -249,7 +249,7 @@ async function ensembleReport(
 
 type Requested = ReportedIncident | Problem;
 
-const isProblem = (finding: Requested): finding is Problem => 'count' in finding;
+const isProblem = (finding: Requested): finding is Problem => finding.findingType === 'problem';
 
 /** Returns the requested incident or problem, or undefined if a time range was requested. */
 function requestedFinding(

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { advise } from '../../advice/advise.ts';
-import { presentSentences, sentences as joinSentences } from '../../advice/step.ts';
+import { presentSentences } from '../../advice/step.ts';
 import { formatSessionId, parseSessionId } from '../../zookeeper/ids.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { lineLocationOf, readEvidence } from '../../facts/evidence.ts';
@@ -10,6 +10,7 @@ import { negotiatedTimeout, type SessionRecords } from '../../facts/sessions/fin
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import { describeDisruption, isOnsetLogged } from '../../incidents/disruptionTexts.ts';
 import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
+import { asStatements, describedBy, withHeadline } from '../../incidents/statements.ts';
 import type { SessionAnswer, SessionDisruption } from '../../protocol/session.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -163,19 +164,16 @@ export async function toProtocolDisruption(
   const { from, to, outcome, cause, client, timeoutMs = USUAL_SESSION_TIMEOUT_MS } = disruption;
   const { id, kind, certainty, text, label, plainLabel = label, servers, knownBug, since = from } = cause;
   const {
-    sentences,
+    outcome: outcomeText,
+    details,
     headline,
     impact: effects,
     fix,
     ephemerals,
     evidence,
   } = await describeDisruption(disruption, cluster);
-  const [outcomeText, ...details] = sentences;
   const isNamed = headline !== undefined && isWorthNaming(client, cluster);
-  const brief = presentSentences([
-    asFinding && isNamed ? headline : outcomeText,
-    asFinding?.extent?.(isNamed),
-  ]);
+  const opening = withHeadline([asFinding && isNamed ? headline : outcomeText, asFinding?.extent?.(isNamed)]);
   // In a correlation, the rows have the id.
   const lostId = isNamed && asFinding?.extent && outcome === 'expired' ? disruption.id : undefined;
   const impact = presentSentences([
@@ -205,9 +203,8 @@ export async function toProtocolDisruption(
       ...(knownBug && { knownBug }),
     },
     ...titleFrom(plainLabel, client?.name, label),
-    words: joinSentences(...brief, ...details, ...impact),
-    brief,
-    ...(impact.length > 0 && { impact, ephemerals: [...ephemerals] }),
+    ...describedBy([...opening, ...details, ...asStatements('impact', ...impact)]),
+    ...(impact.length > 0 && { ephemerals: [...ephemerals] }),
     lines,
   };
 }

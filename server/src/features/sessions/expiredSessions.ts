@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { presentSentences, sentences } from '../../advice/step.ts';
+import { presentSentences } from '../../advice/step.ts';
 import { formatSessionId } from '../../zookeeper/ids.ts';
 import type { ExplainedSpan } from '../../diagnosis/diagnoseExcerpts.ts';
 import { categoryOf, explainsErrors, isApplicationPause, isClientPause } from '../../diagnosis/traits.ts';
@@ -15,6 +15,14 @@ import { lossOf, witnessesAt } from '../../facts/sessions/witnesses.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
+import {
+  asBrief,
+  asContext,
+  asStatements,
+  describedBy,
+  withHeadline,
+  withRoleChanged,
+} from '../../incidents/statements.ts';
 import { formatClientList, witnessSentences } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
@@ -25,7 +33,7 @@ import { type Title, titleFrom, titleIn } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { harmToClient, wereClientsDisturbed, whichClientText } from './clientFailures.ts';
+import { harmToClient, isWorthNaming, wereClientsDisturbed, whichClientText } from './clientFailures.ts';
 import {
   toProtocolDisruption,
   droppedLineOmissions,
@@ -45,6 +53,8 @@ import {
 const MAX_EXPIRIES = 5_000;
 
 const MAX_LISTED_STARTS = 10;
+/** A summary has this many sentences about a problem. */
+const MAX_BRIEF = 2;
 
 const disruptionCache = new WeakMap<ClusterIncidents, readonly Disruption[]>();
 
@@ -153,12 +163,10 @@ export async function disruptionProblems(
     const isTruncated = group.some(({ client }) => truncatedClients.has(client));
     const {
       from: lastFrom,
-      words,
+      statements,
       cause,
       lines,
-      brief,
       beganBy,
-      impact = [],
       ...described
     } = await describeLast(occasions, isTruncated, cluster);
     const overlaps = await mapConcurrently(occasion, 1, (member) => ephemeralOverlapText(member, cluster));
@@ -180,6 +188,7 @@ export async function disruptionProblems(
     ]);
     const starts = occasions.map(([main]) => Math.round(main.cause.since ?? main.from));
     return {
+      findingType: 'problem',
       ensemble: cluster.ensemble.name,
       from: group.length > 1 ? Math.min(lastFrom, enclosingSpan(group).from) : lastFrom,
       to: enclosingSpan(occasion).to,
@@ -195,9 +204,7 @@ export async function disruptionProblems(
         : group.every(mayBeEffect)
           ? 'other'
           : harmToClient(cause, count, clientImpact.length > 0 || group.some(isLasting)),
-      words: sentences(words, ...furtherImpact),
-      ...(impact.length + furtherImpact.length > 0 && { impact: [...impact, ...furtherImpact] }),
-      brief,
+      ...describedBy([...statements, ...asStatements('impact', ...furtherImpact)]),
       ...(last.outcome === 'expired' && !last.cause.namesExpiry ? withExpiry(described) : titleIn(described)),
       lines,
     };
@@ -243,10 +250,14 @@ async function describeLast(
     const extent = (isNamed: boolean): string | undefined =>
       countSentence(last, occasions, { isTruncated, isNamed }, cluster);
     const own = await toProtocolDisruption(last, cluster, { extent });
+    const [first, ...others] = seen;
+    const firstSeen = asStatements('detail', first);
+    const witnessed = [
+      ...(own.brief.length < MAX_BRIEF ? asBrief(firstSeen) : firstSeen),
+      ...asStatements('detail', ...others),
+    ];
     // A pause needs no witness.
-    return isClientPause(last.cause)
-      ? own
-      : { ...own, words: sentences(own.words, ...seen), brief: [...own.brief, ...seen].slice(0, 2) };
+    return isClientPause(last.cause) ? own : { ...own, ...describedBy([...own.statements, ...witnessed]) };
   }
   const shared = await withOtherClients(
     await toProtocolDisruption(last, cluster, {}),
@@ -262,9 +273,8 @@ async function describeLast(
     ? t('{0} lost their sessions.', namesOf(occasion))
     : t('{0} lost their connections.', namesOf(occasion));
   const opening = seen.length > 0 ? seen : [lost];
-  const words = sentences(
-    ...opening,
-    shared.words,
+  const extent = asStatements(
+    'detail',
     occasions.length > 1 &&
       t('Clients lost their connections together {0} times, and this was the last.', occasions.length),
     namesOf(occasions.flat()) !== namesOf(occasion) && t('This concerns {0}.', namesOf(occasions.flat())),
@@ -281,9 +291,19 @@ async function describeLast(
         : t('Cause: {0}.', label)
       : t('{0}: {1}.', namesOf(members), label),
   );
-  const brief =
-    causes.length > 0 && seen.length === 0 ? [lost, ...causes] : [...opening, ...shared.brief].slice(0, 2);
-  return { ...shared, words, brief };
+  const hasCauses = causes.length > 0 && seen.length === 0;
+  const ofLast = withRoleChanged(shared.statements, 'headline', 'detail').map(({ role, text }) => ({
+    role,
+    text,
+  }));
+  const all = [...withHeadline(opening, 0), ...ofLast, ...extent];
+  const briefCount = hasCauses ? 1 : MAX_BRIEF;
+  const statements = [
+    ...asBrief(all.slice(0, briefCount)),
+    ...all.slice(briefCount),
+    ...(hasCauses ? asBrief(asContext(asStatements('detail', ...causes))) : []),
+  ];
+  return { ...shared, ...describedBy(statements) };
 }
 
 /** Whether the cause of a disruption is at most a guess, so that a fault of the servers explains it better. */
@@ -339,7 +359,8 @@ function countSentence(
   const count = occasions.length;
   const name = client && !isUnnamedClient(client) ? client.name : capitalised(t('the client'));
   if (outcome !== 'expired') {
-    const which = isNamed ? undefined : whichClientText(client, cluster);
+    // The verdict adds a name that the headline lacks.
+    const which = isNamed || isWorthNaming(client, cluster) ? undefined : whichClientText(client, cluster);
     if (count === 1) return which;
     if (alikeOccasions(occasions).length > 1)
       return which

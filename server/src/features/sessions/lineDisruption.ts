@@ -185,6 +185,7 @@ export async function disruptionToIncident(
   } = await toProtocolDisruption(diagnosed, cluster, {});
   return {
     ...disruption,
+    findingType: 'incident',
     kind: DISRUPTION_KIND,
     first: { node: diagnosed.client?.id ?? '' },
     ensemble: cluster.ensemble.name,

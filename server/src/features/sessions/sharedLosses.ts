@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../advice/step.ts';
 import { categoryOf, isOfClients } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { readEvidence } from '../../facts/evidence.ts';
@@ -7,6 +6,7 @@ import { type Disruption, lossEvidence } from '../../facts/sessions/disruption.t
 import { FAILURES } from '../../facts/sessions/episodes.ts';
 import { areTogether, canWitness, type Loss, lossOf } from '../../facts/sessions/witnesses.ts';
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
+import { asStatements, describedBy } from '../../incidents/statements.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
@@ -104,7 +104,7 @@ export const isShared = ([main, ...others]: Occasion): boolean =>
 
 /** Adds to the description of one client's disruption the other clients that had it too. */
 export async function withOtherClients<
-  Described extends Pick<SessionDisruption, 'title' | 'words' | 'lines'>,
+  Described extends Pick<SessionDisruption, 'title' | 'statements' | 'lines'>,
 >(
   described: Described,
   { client, cause }: DiagnosedDisruption,
@@ -124,12 +124,15 @@ export async function withOtherClients<
   return {
     ...described,
     ...titleFrom(cause.plainLabel ?? cause.label, namesOf(occasion), cause.label),
-    words: sentences(
-      described.words,
-      expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
-      disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
-      isSame && t('The cause was the same.'),
-    ),
+    ...describedBy([
+      ...described.statements,
+      ...asStatements(
+        'detail',
+        expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
+        disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
+        isSame && t('The cause was the same.'),
+      ),
+    ]),
     lines: [...described.lines, ...lines],
   };
 }

@@ -33,7 +33,8 @@ export function troublesOf(findings: readonly (Incident | Problem)[]): Trouble[]
   return findings
     .filter((finding) => !('undated' in finding))
     .map((finding): Trouble => {
-      const servers = 'kind' in finding ? [finding.first, ...finding.outages] : finding.lines;
+      const servers =
+        finding.findingType === 'incident' ? [finding.first, ...finding.outages] : finding.lines;
       return {
         from: finding.from,
         to: finding.to,

@@ -33,7 +33,9 @@ const serverHosts = ({ ensembleIfBuilt }: Snapshot): Set<string> =>
 /** Returns the hosts that had trouble. A server that only logged a client's trouble had none itself. */
 export const hostsOf = (findings: Findings, snapshot: Snapshot): string[] =>
   findings.flatMap((finding) => [
-    ...[...finding.cause.servers, ...('outages' in finding ? finding.outages : [])].map(({ node }) => node),
+    ...[...finding.cause.servers, ...(finding.findingType === 'incident' ? finding.outages : [])].map(
+      ({ node }) => node,
+    ),
     ...finding.lines
       .map(({ uri }) => originOf(uri, snapshot))
       .flatMap(({ host, program }) => (program === 'zookeeper' ? [] : host)),
@@ -83,7 +85,7 @@ export function relatedPartFor(
   const servers = serverHosts(snapshot);
   // A link between servers can fail at either end.
   const peers = findings
-    .filter((finding) => 'outages' in finding && mayBeNetworkFault(finding.cause))
+    .filter((finding) => finding.findingType === 'incident' && mayBeNetworkFault(finding.cause))
     .flatMap(({ lines }) => lines.flatMap(({ node }) => node ?? []));
   const hosts = new Set([...hostsOf(findings, snapshot), ...peers]);
   const subjects = subjectsIn(findings.flatMap(({ words, clientImpact = [] }) => [words, ...clientImpact]));
@@ -110,7 +112,7 @@ export function isOtherAction(
   finding: Incident | Problem,
 ): boolean {
   const { kind, what = '' } = readAction(message.template.text) ?? {};
-  const failed = [...finding.cause.servers, ...('outages' in finding ? finding.outages : [])];
+  const failed = [...finding.cause.servers, ...(finding.findingType === 'incident' ? finding.outages : [])];
   const isStop = kind === 'stop' && ZOOKEEPER.test(what) && failed.some(({ node }) => node === origin.host);
   return !isStop && (kind ?? traitsOf(message).activity) !== undefined;
 }

@@ -148,7 +148,7 @@ async function quotedRows(
 const isAskedAbout = (finding: Incident | Problem, at: Span | undefined): boolean =>
   at
     ? finding.from <= at.to && at.from <= finding.to + INCIDENT_TOLERANCE_MS
-    : !('kind' in finding && isHarmlessWork(finding));
+    : !(finding.findingType === 'incident' && isHarmlessWork(finding));
 
 /** A part of a log shows neither the first time of a message nor its last. */
 const asSeenInPart = (found: LocatedObservation): LocatedObservation | [] =>

@@ -54,7 +54,7 @@ function hostOfClient({ log, host = '' }: ClientLog, snapshot: Snapshot): string
 
 /** Returns the client that a finding is about. Of several, it is the one whose lines it quotes first. */
 export function clientIn(finding: Finding, cluster: Cluster): ClientLog | undefined {
-  if ('outages' in finding && finding.outages.length > 0) return undefined;
+  if (finding.findingType === 'incident' && finding.outages.length > 0) return undefined;
   const clients = clientsOf(cluster);
   const isOfClient = finding.cause.servers.length === 0 || isOfVictim(finding.cause);
   const names = [
@@ -74,7 +74,8 @@ export function faultsOf(
   context: FaultContext,
 ): Fault[] {
   if ('undated' in finding) return [];
-  if ('outages' in finding && finding.outages.length > 0) return faultsOfIncident(finding, context);
+  if (finding.findingType === 'incident' && finding.outages.length > 0)
+    return faultsOfIncident(finding, context);
   if (isOfVictim(finding.cause))
     return outagesBehind.flatMap((incident) => faultsOfIncident(incident, context, true));
   const { cause, lines } = finding;

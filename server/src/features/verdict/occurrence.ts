@@ -1,4 +1,5 @@
 import { findIncidents } from '../../incidents/incidents.ts';
+import { describedBy } from '../../incidents/statements.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { Problem } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -34,9 +35,17 @@ export async function occurrenceOf(
       control,
     );
     if (!occurrence) break;
-    const { from, to, cause, words, brief = [], impact = [], lines, verdict, precededBy = [] } = occurrence;
+    const { from, to, cause, statements, lines, verdict, precededBy = [] } = occurrence;
     const { clientImpact: _, beganBy: _beganBy, ...ofAll } = problem;
-    const described = { to, cause, words, brief, impact, lines, precededBy, ...(verdict && { verdict }) };
+    const described = {
+      to,
+      cause,
+      impact: [],
+      ...describedBy(statements),
+      lines,
+      precededBy,
+      ...(verdict && { verdict }),
+    };
     return { ...ofAll, ...described, occurrenceFrom: from };
   }
   return problem;

@@ -8,11 +8,19 @@ import { actionsAt, missingSources, wasObserved } from '../../facts/actions/just
 import type { History } from '../../facts/history/history.ts';
 import { formatNameList } from '../../facts/names.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
+import {
+  asContext,
+  asStatements,
+  describedBy,
+  verdictFrom,
+  withRoleChanged,
+} from '../../incidents/statements.ts';
 import type { Span } from '../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { FindingVerdict, Incident, IncidentCause, Step } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import type { Statement } from '../../protocol/statements.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -56,20 +64,21 @@ export async function withVerdicts<Found extends Finding>(
     const isBesideLoss = losses.some(
       ({ from, to }) => from <= finding.to && startOf(finding) <= to + LOSS_REACH_MS,
     );
-    const state =
-      isBesideLoss && !('outages' in finding && finding.outages[0])
-        ? undefined
-        : stateOf(finding, behind, incidents);
-    const headline = headlineOf(finding, incidents);
-    const covers = finding.verdict?.covers;
+    const own = isOutage(finding) ? statementsOfOutage(finding) : withNamedClient(finding, incidents);
+    const state = isBesideLoss || isOutage(finding) ? undefined : stateOf(finding, behind, incidents);
     const precededBy = named[0]
       ? named.map(({ action }) => action)
       : nameReport(finding, behind[0], incidents.cluster, maskerOf(snapshot));
-    const words = sentences(state?.words, headline, precededBy[0]?.words);
+    const statements = [
+      ...own,
+      ...asContext(state ? [{ role: 'state', text: state.words, writes: state.writes }] : []),
+      ...asContext(asStatements('before', precededBy[0]?.words)),
+    ];
     return {
       ...finding,
       cause: withChecks(finding.cause, named, actions && quietText(faults, actions)),
-      verdict: { ...(state && { state }), headline, ...(covers && { covers }), words },
+      ...describedBy(statements),
+      verdict: verdictFrom(statements),
       ...(precededBy.length > 0 && { precededBy }),
     };
   });
@@ -101,18 +110,28 @@ export async function incidentsBehind(
   );
 }
 
-/** Returns the first sentence of a finding, with its client if that does not name it. */
-function headlineOf(finding: Finding, { cluster }: ClusterIncidents): string {
-  const first = finding.brief?.[0] ?? finding.words;
-  const { covers, headline = first } = finding.verdict ?? {};
-  // The notes may have reworded the first sentence.
-  if (covers) return 'planned' in finding ? sentences(first, ...covers) : headline;
-  const client = clientIn(finding, cluster);
-  const isNameMissing = client && finding.subject === client.name && !first.includes(client.name);
-  return isNameMissing && isWorthNaming(client, cluster) ? withClientName(first, client.name) : first;
+const isOutage = (finding: Finding): finding is Incident =>
+  finding.findingType === 'incident' && finding.outages.length > 0;
+
+/** An outage states its own effect on writes. Beside lost data, that is only a part of the impact. */
+function statementsOfOutage({ statements, cause, alsoSeen, dataLoss }: Incident): readonly Statement[] {
+  const hasLoss = dataLoss !== undefined || [cause, ...alsoSeen].some(losesData);
+  return hasLoss ? withRoleChanged(statements, 'state', 'impact') : statements;
 }
 
-/** An outage states its own effect on writes. For a fault that is set up wrongly or lost data, a quorum is no answer. */
+/** Adds a finding's client to a headline that does not name it. */
+function withNamedClient(finding: Finding, { cluster }: ClusterIncidents): readonly Statement[] {
+  const { statements, subject } = finding;
+  const client = clientIn(finding, cluster);
+  if (!client || subject !== client.name || !isWorthNaming(client, cluster)) return statements;
+  return statements.map((statement) =>
+    statement.role === 'headline' && !statement.text.includes(subject)
+      ? { ...statement, text: withClientName(statement.text, subject) }
+      : statement,
+  );
+}
+
+/** Finds ZooKeeper's state during a finding without an outage. For a fault that is set up wrongly or lost data, a quorum is no answer. */
 function stateOf(
   finding: Finding,
   [behind]: readonly Incident[],
@@ -120,8 +139,6 @@ function stateOf(
 ): FindingVerdict['state'] {
   const { cause, to } = finding;
   if ('undated' in finding || losesData(cause) || 'dataLoss' in finding) return undefined;
-  if ('outages' in finding && finding.outages.length > 0)
-    return finding.alsoSeen.some(losesData) ? undefined : finding.verdict?.state;
   if (behind?.verdict?.state?.writes === 'no') return behind.verdict.state;
   // A server that stalls records no pings either, and its quiet log would pass for a quorum.
   if (isOnlyMissingPings(cause)) return undefined;
@@ -130,7 +147,9 @@ function stateOf(
   const from = startOf(finding);
   const state = stateDuring({ from, to: Math.max(to, from + 1) }, history);
   // What goes on for weeks has little to do with the outages of that time.
-  return state?.writes === 'yes' || (isOfClient && !('count' in finding && finding.unit)) ? state : undefined;
+  return state?.writes === 'yes' || (isOfClient && !(finding.findingType === 'problem' && finding.unit))
+    ? state
+    : undefined;
 }
 
 /** Says whether ZooKeeper accepted writes during a span. Undefined unless that is known for all of it. */

@@ -8,7 +8,7 @@ import { serverLogStep } from './serverLogStep.ts';
 
 const MAX_REFUSALS_PER_CLOSE = 10;
 
-export const handshakeGuess = (): string =>
+const handshakeGuess = (): string =>
   t(
     'A server does that while it has no quorum. A connection limit, a client that has seen a newer zxid, TLS on one side only and a proxy without a server behind it look the same.',
   );
@@ -47,7 +47,7 @@ export const clientHandshake: Rule = {
         ? {
             label: t('Closed during the handshake'),
             text: t('{0} closed the connection during the handshake', targets),
-            detail: handshakeGuess(),
+            suspicion: handshakeGuess(),
           }
         : {
             label: t('No answer to the handshake'),

@@ -5,9 +5,6 @@ import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
 
-export const unreachableGuess = (): string =>
-  t('The address may be wrong, the server or its host may be down, or a firewall may block the port.');
-
 export const clientUnreachable: Rule = {
   id: 'unknown/client-unreachable',
   kind: 'unknown',
@@ -33,11 +30,17 @@ export const clientUnreachable: Rule = {
         first.how === 'timeout'
           ? t('connecting to {0} timed out', targets)
           : t('it could not reach {0}', targets),
-      detail: isKnownAddress
-        ? t(
-            'The client had a session there at another time. The server, its host or the network may have been down.',
-          )
-        : unreachableGuess(),
+      ...(isKnownAddress
+        ? {
+            detail: t(
+              'The client had a session there at another time. The server, its host or the network may have been down.',
+            ),
+          }
+        : {
+            suspicion: t(
+              'The address may be wrong, the server or its host may be down, or a firewall may block the port.',
+            ),
+          }),
       fix: () => [
         sendSrvrFromClient(first.server),
         isKnownAddress

@@ -1,7 +1,5 @@
 import { t } from '@vscode/l10n';
-import { verifyLogsAreClean } from '../../../advice/inspect.ts';
-import { restartIfChanged } from '../../../advice/restart.ts';
-import { settingName } from '../../../advice/settings.ts';
+import { connectionLimitFix } from '../../../advice/clients.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { collectMessages, limitsOf, problemFields } from '../../repeats.ts';
@@ -38,19 +36,7 @@ export const connectionsPerHost: Rule = {
             limitsOf(refusals),
           ),
         ],
-        fix: (deployment) => [
-          t(
-            'Find the application on {0} that opens connections without closing them.',
-            subject.subject ?? names,
-          ),
-          t(
-            'Only if more than {0} clients really share that address, as behind NAT or a proxy, raise {1}.',
-            limit,
-            settingName(deployment, 'all', 'maxClientCnxns'),
-          ),
-          restartIfChanged(deployment),
-          verifyLogsAreClean(),
-        ],
+        fix: (deployment) => connectionLimitFix(deployment, subject.subject ?? names, limit),
       },
     ];
   },

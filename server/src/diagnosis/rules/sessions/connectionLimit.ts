@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import { connectionLimitFix } from '../../../advice/clients.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { messagesAboutClient } from '../../../facts/sessions/serverLines.ts';
@@ -13,7 +14,7 @@ export const connectionLimit: Rule = {
     evidence:
       "`Too many connections from` the client's address, while the servers close its new connections.",
     lookalike: "The refusal of another host at the same time. The client's address in its own log decides.",
-    fix: 'Find the application on that host that leaks connections. Raise `maxClientCnxns` only if many clients really share the address.',
+    fix: 'Find the application on that host that leaks connections. Raise `maxClientCnxns` and [restart](#restart) the servers only if many clients really share the address, as behind NAT or a proxy.',
   },
   async whyDisrupted(disruption, cluster) {
     const { events, client } = disruption;
@@ -22,11 +23,12 @@ export const connectionLimit: Rule = {
     const { messages } = await messagesAboutClient(disruption, cluster, ['too-many-connections-of-client']);
     const [first] = messages;
     if (!first) return undefined;
+    const limit = Number(first.fields['limit']);
     const matchesOnlyByTime = client?.address === undefined;
     return {
       certainty: matchesOnlyByTime ? 'possible' : 'proven',
       guess: {
-        text: t('a host was refused for maxClientCnxns ({0}) at that time', Number(first.fields['limit'])),
+        text: t('a host was refused for maxClientCnxns ({0}) at that time', limit),
         checks: () =>
           t(
             "Check that the refused address is that of the client's host. If it is, look for an application there that leaks connections.",
@@ -34,15 +36,11 @@ export const connectionLimit: Rule = {
       },
       servers: [],
       label: t('Too many connections'),
-      text: t("the client's host had reached maxClientCnxns ({0})", Number(first.fields['limit'])),
+      text: t("the client's host had reached maxClientCnxns ({0})", limit),
       ...(matchesOnlyByTime && {
         detail: t('The refusal matches only by its time, and may be that of another client.'),
       }),
-      fix: () => [
-        t(
-          "Find the application on the client's host that opens connections without closing them. Raise maxClientCnxns only if that many clients really share the address.",
-        ),
-      ],
+      fix: (deployment) => connectionLimitFix(deployment, client?.address ?? t("the client's host"), limit),
       evidence: [
         asEvidence(first, t('a connection was refused'), messages.length),
         lossEvidence(disruption),

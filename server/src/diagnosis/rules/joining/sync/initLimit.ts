@@ -15,6 +15,8 @@ import { stalledSyncs } from '../../../../facts/peers/stalledSyncs.ts';
 import { abandonedSyncs, durationOf, ownSyncs, type Sync } from '../../../../facts/peers/syncs.ts';
 import { lastPeriod } from '../../../../facts/roles/periods.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
+import { shift } from '../../../../log/instant.ts';
+import { isSameLine } from '../../../../protocol/lineLocation.ts';
 import { formatDuration } from '../../../../protocol/spans.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
@@ -37,6 +39,22 @@ export const initLimitExceeded: ExcerptRule = {
     lookalike:
       'A sync that ends with an error, such as a `NullPointerException`, or long before the limit. If [no data arrives at all](#networklarge-packets), the learner times out too.',
     fix: 'Raise `initLimit` on all servers, and [restart](#restart) them. While a voter is out of an ensemble of three, each restart of another is a short outage. Check the size of the data, the link, and the disk and heap of the learner.',
+  },
+  async whyDown({ server, dropouts }) {
+    const [line] = dropouts?.length === 1 ? (dropouts[0]?.learnerLines ?? []) : [];
+    if (!line) return undefined;
+    const messages = await messagesOf(server, 'warnings', { from: line.at, to: shift(line.at, 1) });
+    const timeout = messages.find((message) => isSameLine(message, line));
+    if (!timeout || !(await isJoinTimeout(timeout))) return undefined;
+    return {
+      certainty: 'possible',
+      guess: { suspects: suspects() },
+      servers: [server],
+      label: t('Timeout while joining'),
+      verbPhrase: t('timed out while the leader and its followers were joining'),
+      fix: checks,
+      evidence: [asEvidence(timeout, t('The sync ended on {0}', serverName(server)))],
+    };
   },
   async whyNotJoined(outage, cluster) {
     const { server } = outage;
@@ -130,7 +148,9 @@ export const initLimitExceeded: ExcerptRule = {
       certainty: 'possible',
       guess: { suspects: suspects() },
       label: t('Timeout while joining'),
-      sentences: [t('{0} timed out while the leader and its followers were joining.', capitalised(name))],
+      sentences: [
+        t('{0} {1}.', capitalised(name), t('timed out while the leader and its followers were joining')),
+      ],
       fix: checks,
     };
   },

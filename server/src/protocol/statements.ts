@@ -1,0 +1,41 @@
+/**
+ * What a statement says about its finding:
+ * - `state`: whether ZooKeeper was serving
+ * - `headline`: what happened to whom
+ * - `before`: the action that came just before
+ * - `guess`: what may be behind it, until other lines say more
+ * - `remark`: a circumstance that several findings may share, such as a tight timeout
+ */
+export type StatementRole = 'state' | 'headline' | 'before' | 'detail' | 'guess' | 'remark' | 'impact';
+
+/** A sentence about a finding. It is worded where the finding is made, and views choose it by its role. */
+export interface Statement {
+  readonly role: StatementRole;
+  readonly text: string;
+  /** Present if a summary has it too. */
+  readonly isBrief?: true;
+  /** Present if it was added from other findings or from the hosts' logs. The finding's `words` do not have it. */
+  readonly isContext?: true;
+  /** For the state: whether writes were possible. */
+  readonly writes?: 'yes' | 'no';
+}
+
+/** A finding's statements, and the released fields that `describedBy` computes from them. */
+export interface Description {
+  /** Not part of the terminal's JSON. */
+  statements: readonly Statement[];
+  /** What happened, in a few sentences: `Server 4 paused for 15.7 s (Full GC). Server 4 rejoined …`. */
+  words: string;
+  /** The sentences for a summary. The first is the headline. */
+  brief: string[];
+  /** The sentences of `words` that state the impact. */
+  impact?: string[];
+}
+
+/** Lists the texts of the statements that have one of some roles. */
+export const textsIn = (statements: readonly Statement[], ...roles: StatementRole[]): string[] =>
+  statements.filter(({ role }) => roles.includes(role)).map(({ text }) => text);
+
+/** Whether ZooKeeper's state precedes the headline. That a quorum outlasted a server's own outage is no news. */
+export const isStateFirst = (statements: readonly Statement[]): boolean =>
+  statements.some(({ role, writes, isContext }) => role === 'state' && (writes === 'no' || isContext));
