@@ -29,7 +29,7 @@ const waitForStatus = (workbench, pattern) =>
 
 async function openFromTree(workbench) {
   const { page } = workbench;
-  await page.locator('.activitybar .action-label[aria-label*="Log Lens"]').click();
+  await page.locator('.activitybar .action-item:has([aria-label^="Log Lens"])').click();
   await workbench.clickTreeRow('Incidents', 'All Logs');
   await workbench.waitForLanguageMode('All Logs');
   await page.locator('.sticky-widget .sticky-line-content', { hasText: '2026-12-25' }).waitFor();

@@ -10,7 +10,7 @@ import { assertEventually, eventually } from './eventually.mjs';
 export async function checkStoriesFit(workbench, name) {
   const { page } = workbench;
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.locator('.activitybar .action-label[aria-label*="Log Lens"]').click();
+  await page.locator('.activitybar .action-item:has([aria-label^="Log Lens"])').click();
   const findings = await eventually(
     async () => (await workbench.tree('Incidents')).filter(({ label }) => label.includes(' · ')),
     (rows) => rows.length > 0,
