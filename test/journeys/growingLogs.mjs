@@ -62,7 +62,7 @@ export async function replayInAllViews(open, folder, hasWorkspace) {
   ];
   const before = await place();
   replay.until('50:45');
-  await viewsAgreeOn(/2 incidents/, /packet loss/);
+  await viewsAgreeOn(/2 incidents/, /cut off from server 5/);
   await assertEventually(async () => assert.deepEqual(await place(), before));
   await find(workbench, '-- Incident 2');
   await workbench.press('ArrowDown');

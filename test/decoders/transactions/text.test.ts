@@ -72,7 +72,7 @@ describe('the text of a transaction log', () => {
       transactionLog(''),
       entry(`2026-12-18T00:49:57.001Z 0x1 0x1 0x1 setData ${path}`),
     ]);
-    assert.match((await read(bytes)).text, /^.* setData \/a b \[31m c ü, 5 bytes, 61 bytes\n$/);
+    assert.match((await read(bytes)).text, /^.* setData \/a b c ü, 5 bytes, 61 bytes\n$/);
   });
 
   it('reads transactions longer than the read buffer', async () => {
