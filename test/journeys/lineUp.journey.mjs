@@ -181,7 +181,7 @@ async function checkTabs(workbench, leaderLine) {
   await workbench.press('Enter');
   await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
   await workbench.waitUntilStill();
-  await waitForActive(workbench, GC_LOG);
+  await waitForActive(workbench, path.basename(GC_LOG));
   await showTab(1, FOLLOWER);
   await waitUntilReadable(workbench, FOLLOWER_LINE, 0);
   await workbench.waitUntilStill();
@@ -199,7 +199,7 @@ async function checkTabs(workbench, leaderLine) {
   await workbench.fillInput('gc.log.0.current:20');
   await workbench.pickItems();
   await workbench.press('Enter');
-  await waitForActive(workbench, GC_LOG);
+  await waitForActive(workbench, path.basename(GC_LOG));
   await assertThroughout(1_000, async () => assert.ok((await firstLines(workbench))[0] <= 20));
 }
 

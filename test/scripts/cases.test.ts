@@ -41,8 +41,10 @@ describe('the report of the cases', () => {
 });
 
 describe('a check that only forbids a text', () => {
-  /** The stub runs its first argument. */
-  const stub = new LogFolder({ 'cli.js': 'eval(process.argv[2]);' });
+  /** The stub runs its first argument. It finds no incidents, whose wording every case checks. */
+  const stub = new LogFolder({
+    'cli.js': 'process.argv[2] === "incidents" ? process.stdout.write("{}") : eval(process.argv[2]);',
+  });
 
   async function reasonsFor(
     ...checks: readonly (readonly [script: string, exitCode?: number])[]
