@@ -61,7 +61,7 @@ async function checkAgainstChart(files: Files): Promise<[IncidentsAnswer, Cluste
   const snapshot = await snapshotOf(files);
   const [answer, found] = [await incidents(snapshot, { isBrief: true }), await findIncidents(snapshot)];
   for (const incident of answer.incidents) {
-    const { words, brief = [], outages, noWrites, from, to } = incident;
+    const { words, brief, outages, noWrites, from, to } = incident;
     const [certainMs, possibleMs] = drawnWithoutQuorum(incident, found);
     assert.ok((noWrites?.atLeastMs ?? 0) <= possibleMs + SLACK_MS, `${possibleMs} ms drawn: ${words}`);
     const overlapping = answer.incidents.filter((other) => other.from < to && from < other.to);

@@ -47,7 +47,7 @@ async function openFromIncident(workbench, step) {
   await eventually(
     async () => {
       await page
-        .locator('.monaco-list-row', { hasText: /^server 1 · / })
+        .locator('.monaco-list-row', { hasText: /10:02:11$/ })
         .first()
         .click();
       return page

@@ -1,11 +1,7 @@
 import * as assert from 'node:assert/strict';
-import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { EditorPage, Incident, IncidentsAnswer } from '#protocol';
 import { activeLine, knownEvent, logUri, openLog, until, writeLog } from './incident';
-
-const extension = (): vscode.Extension<unknown> =>
-  vscode.extensions.getExtension('zookeeper-log-lens.zookeeper-log-lens') ?? assert.fail('no extension');
 
 const timeFormat = { offsetMinutes: 480, isOneDay: true };
 

@@ -150,14 +150,15 @@ export class LineUp implements vscode.Disposable {
   }
 
   /** An editor that closes meanwhile, or a slice that cannot be read, affects no other log. */
-  #enqueue(change: () => Promise<void>): Promise<void> {
-    return (this.#queue = this.#queue.then(change).catch(() => undefined));
+  #enqueue(change: () => Promise<unknown>): Promise<void> {
+    const ignore = (): void => undefined;
+    return (this.#queue = this.#queue.then(change).then(ignore, ignore));
   }
 
   async #updateSoon(): Promise<void> {
     if (this.#waiting.size + this.#returning.size + (this.#underPick?.size ?? 0) === 0) return;
     // VS Code reports where it has put the cursor and the view of a new editor before it answers a later request.
-    await this.#enqueue(async () => void (await readGrid()));
+    await this.#enqueue(readGrid);
     await Promise.all(visibleLogs().map((editor) => this.#enqueue(() => this.#update(editor))));
   }
 
@@ -214,7 +215,7 @@ export class LineUp implements vscode.Disposable {
     editor.setDecorations(this.#gapStyle, [{ range, renderOptions: { before: { contentText } } }]);
   }
 
-  async #coveredLines({ viewColumn = 1, document }: vscode.TextEditor): Promise<number> {
+  async #coveredLines({ viewColumn = vscode.ViewColumn.One, document }: vscode.TextEditor): Promise<number> {
     if (!this.#underPick) return 0;
     const fontSize = vscode.workspace.getConfiguration('editor', document).get('fontSize', 14);
     return countCoveredLines(await readGrid(), viewColumn, fontSize);
