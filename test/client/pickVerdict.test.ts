@@ -77,13 +77,16 @@ const findingWith = (writes: 'yes' | 'no', text: string): Incident =>
 describe('the verdict in the pick', () => {
   const incident = findingWith('yes', 'ZooKeeper kept its quorum.');
 
-  it('has a row for each statement, and the command of a long action below it', () =>
+  it('has a row for each statement, and a second line for the end of a long command', () =>
     assert.deepEqual(
       verdictRows(answerWith({ incident })).map(({ text, rest, description }) => [text, rest ?? description]),
       [
         ['ZooKeeper kept its quorum.', 'The leader was server 2.'],
         ['The shop was cut off.', ''],
-        [`It began 2 s after Ansible ran “${COMMAND}” on shop-1.`, COMMAND],
+        [
+          'It began 2 s after Ansible ran “iptables chain=INPUT protocol=tcp',
+          'source=10.0.0.0/28 destination_port=2181 jump=DROP” on shop-1.',
+        ],
       ],
     ));
 

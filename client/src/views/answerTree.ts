@@ -120,7 +120,8 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   showNote(note: string | undefined): void {
     this.#note = note;
     if (!this.#answer) return;
-    const { description = '', message } = this.#options.summary(this.#answer, note);
+    const { description = '', message, badge } = this.#options.summary(this.#answer, note);
+    this.#view.badge = badge;
     this.#view.description = description;
     this.#setMessage(message);
   }
@@ -167,9 +168,8 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
       if (isFirst) void vscode.window.withProgress({ location: { viewId: id } }, () => ignoreResult(pending));
       this.#answer = await pending;
       this.#errorMessage = undefined;
-      const { message, badge } = summary(this.#answer, this.#note);
+      const { message } = summary(this.#answer, this.#note);
       this.showNote(this.#note);
-      this.#view.badge = badge;
       const isEmpty = children(undefined, this.#answer).length === 0 && message === undefined;
       await vscode.commands.executeCommand('setContext', `${id}.isEmpty`, isEmpty);
     } catch (error) {

@@ -9,11 +9,10 @@ import {
   type LogHits,
   type LogRow,
   type ServerRow,
-  textWidth,
 } from '#protocol';
 import { findCopies } from '../correlation/copies.ts';
 import { ASK_KEY, changesFold, offersAssistant } from './pickOffers.ts';
-import { type VerdictRow, verdictRows } from './pickVerdict.ts';
+import { type VerdictRow, verdictRows, wrapped } from './pickVerdict.ts';
 
 /** The keys of the rows that open in place. */
 export const FOLDS = {
@@ -69,15 +68,8 @@ export const withAssumedZone = (
   ].filter(({ zone }) => zone.assumed);
 
 /** Splits the message of the row that stands in for a finding. What decides may be at its end. */
-export function wrappedMessage(line: ListedLine): { text: string; rest?: string } {
-  const text = shortMessage(line);
-  if (textWidth(text) <= MESSAGE_WIDTH) return { text };
-  let end = MESSAGE_WIDTH;
-  while (textWidth(text.slice(0, end)) > MESSAGE_WIDTH) end--;
-  const space = text.lastIndexOf(' ', end);
-  if (space > 0) end = space;
-  return { text: text.slice(0, end), rest: text.slice(end).trim() };
-}
+export const wrappedMessage = (line: ListedLine): ReturnType<typeof wrapped> =>
+  wrapped(shortMessage(line), MESSAGE_WIDTH);
 
 /** More quiet servers than this are counted instead of named. */
 const MAX_NAMED_SERVERS = 4;

@@ -26,15 +26,25 @@ export interface VerdictRow {
 /** How many characters of a statement are in view. */
 const STATEMENT_WIDTH = 76;
 
+/** Splits a text that is wider than `width` after its last word that fits. */
+export function wrapped(text: string, width: number): { text: string; rest?: string } {
+  if (textWidth(text) <= width) return { text };
+  let end = width;
+  while (textWidth(text.slice(0, end)) > width) end--;
+  const space = text.lastIndexOf(' ', end);
+  if (space > 0) end = space;
+  return { text: text.slice(0, end), rest: text.slice(end).trim() };
+}
+
 /** Breaks a long row at its last colon or full stop in view. The second line is dim, so it never ends a clause. */
 function brokenRow(row: VerdictRow): VerdictRow {
-  const { text, role, at } = row;
+  const { text, role } = row;
   if (textWidth(text) <= STATEMENT_WIDTH) return row;
+  // The editor would cut off the end of a command, which may decide.
+  if (role === 'action') return { ...row, ...wrapped(text, STATEMENT_WIDTH) };
   const ends = [...text.matchAll(/[:.] |[：。](?=.)/g)].map(({ index }) => index + 1);
   const end = ends.findLast((index) => textWidth(text.slice(0, index)) <= STATEMENT_WIDTH);
-  if (end !== undefined) return { ...row, text: text.slice(0, end), rest: text.slice(end).trim() };
-  // The editor cuts the statement off, so the action's own line shows the command.
-  return role === 'action' && at?.text ? { ...row, rest: at.text } : row;
+  return end === undefined ? row : { ...row, text: text.slice(0, end), rest: text.slice(end).trim() };
 }
 
 /** Lists the statements of the verdict in their order, and then the traffic. */
