@@ -54,13 +54,14 @@ export class LineUp implements vscode.Disposable {
       this.#gapStyle,
       correlations.onDidChange(() => void this.#updateSoon()),
       vscode.window.onDidChangeVisibleTextEditors(() => void this.#updateSoon()),
-      // A tab that is opened at a line, by a link or a search, stays there.
+      // A tab that is opened at a line, by a link or a search, stays there. So does a new tab of the same log.
       vscode.window.onDidChangeTextEditorSelection(({ textEditor, kind }) => {
         if (kind === undefined) return;
-        const key = keyOfEditor(textEditor);
-        this.#waiting.delete(key);
-        this.#returning.delete(key);
-        this.#previewing.add(key);
+        this.#leaveAlone(keyOfEditor(textEditor));
+        this.#previewing.add(keyOfEditor(textEditor));
+      }),
+      vscode.window.tabGroups.onDidChangeTabs(({ opened }) => {
+        for (const key of keysOf(opened)) this.#leaveAlone(key);
       }),
     );
   }
@@ -73,7 +74,7 @@ export class LineUp implements vscode.Disposable {
     await this.#queue;
     this.#clearMarks();
     this.#places = places;
-    this.#waiting = new Set(keysOfTabs());
+    this.#waiting = new Set(keysOf(vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs)));
     if (stays) this.#waiting.delete(keyOfEditor(stays));
     const visible = visibleLogs().map(keyOfEditor);
     this.#underPick = new Map(visible.filter((key) => this.#waiting.has(key)).map((key) => [key, undefined]));
@@ -147,6 +148,11 @@ export class LineUp implements vscode.Disposable {
 
   dispose(): void {
     this.#listeners.dispose();
+  }
+
+  #leaveAlone(key: string): void {
+    this.#waiting.delete(key);
+    this.#returning.delete(key);
   }
 
   /** An editor that closes meanwhile, or a slice that cannot be read, affects no other log. */
@@ -231,7 +237,7 @@ export class LineUp implements vscode.Disposable {
 
 const visibleLogs = (): vscode.TextEditor[] => vscode.window.visibleTextEditors.filter(mayBeLog);
 
-const keysOfTabs = (): string[] =>
-  vscode.window.tabGroups.all.flatMap(({ tabs, viewColumn }) =>
-    tabs.flatMap(({ input }) => (input instanceof vscode.TabInputText ? logKey(viewColumn, input.uri) : [])),
+const keysOf = (tabs: readonly vscode.Tab[]): string[] =>
+  tabs.flatMap(({ input, group }) =>
+    input instanceof vscode.TabInputText ? logKey(group.viewColumn, input.uri) : [],
   );
