@@ -140,6 +140,9 @@ export function rowsOf(answer: Correlation, unfolded: ReadonlySet<string>, late:
   });
   const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
   const answerRows = [...verdictRows(answer).map((row) => statementRow(row, answer)), ...offerRows(answer)];
+  // A state that is not part of the verdict comes last. Above lost data, it would read as an all-clear.
+  if (answer.incident && !answer.incident.verdict?.state)
+    answerRows.sort((a, b) => Number(a.role === 'state') - Number(b.role === 'state'));
   // Its time is unknown when its place is reserved, so it is above the list.
   const unusualRows = isLate && !unfolded.has(FOLDS.lines) ? [lateLine ? toRow(lateLine) : waitingRow] : [];
   const inTimeOrder = [
