@@ -54,6 +54,15 @@ export async function until(what: string, condition: () => unknown, timeoutMs = 
   }
 }
 
+/** Repeats a command of the quick pick until it has an effect. It does nothing before the pick is open. */
+export async function repeatUntil(command: string, what: string, condition: () => boolean): Promise<void> {
+  await until(what, async () => {
+    await vscode.commands.executeCommand(`workbench.action.${command}`);
+    await new Promise((resolve) => setTimeout(resolve, 500));
+    return condition();
+  });
+}
+
 /** Returns the Markdown of a hover, once the server has started and has read the logs. */
 export async function hoverAt(uri: vscode.Uri, position: vscode.Position): Promise<string> {
   let text = '';

@@ -3,7 +3,7 @@ import * as fs from 'node:fs';
 import * as path from 'node:path';
 import * as vscode from 'vscode';
 import type { Correlation, Slice } from '#protocol';
-import { hoverAt, knownEvent, logUri, openLog, until, writeLog } from './incident';
+import { hoverAt, knownEvent, logUri, openLog, repeatUntil, until, writeLog } from './incident';
 
 const SCHEME = 'log-lens-slice';
 const RECORDS = 620_000;
@@ -244,9 +244,10 @@ describe('Slices of a log above 50 MB', function () {
 
   it('can start a correlation, and going back returns to the slice', async () => {
     const { document, selection } = await openAround(300_000);
-    const done = run('correlateAroundThisLine');
-    await until('a log to be previewed', () => vscode.window.visibleTextEditors.length === 2);
-    await vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem');
+    let isDone = false;
+    const done = run('correlateAroundThisLine').then(() => (isDone = true));
+    // The other logs all start later, and share a row that Enter unfolds.
+    await repeatUntil('acceptSelectedQuickOpenItem', 'the jump', () => isDone);
     await done;
     assert.notEqual(vscode.window.activeTextEditor?.document.uri.toString(), document.uri.toString());
     await run('backToWhereIWas');
