@@ -24,7 +24,10 @@ const FILE_READING_APIS = new Map([
 ]);
 
 /** Files that may open virtual documents, whose text comes from the server, each with the scheme it uses. */
-const VIRTUAL_DOCUMENT_OPENERS = new Map([['client/src/documents/slices.ts', 'SLICE_SCHEME']]);
+const VIRTUAL_DOCUMENT_OPENERS = new Map([
+  ['client/src/documents/slices.ts', 'SLICE_SCHEME'],
+  ['client/src/documents/promptFiles.ts', 'PROMPT_SCHEME'],
+]);
 
 interface SourceUses {
   readonly imports: readonly string[];

@@ -71,7 +71,9 @@ describe('a correlation during an incident', () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
     const sections = await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler');
     const lines = sections.get('In time order') ?? '';
-    assert.match(sections.get('Traffic') ?? '', /server 5 → server 4: 34 packets acknowledged, no reply/);
+    const all = await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler', '--all');
+    assert.equal(sections.get('Traffic'), undefined, 'the Full GC is the cause, so the traffic is folded');
+    assert.match(all.get('Traffic') ?? '', /server 5 → server 4: 34 packets acknowledged, no reply/);
     assert.match(lines, /\(server 4 lost the connection to the leader \(server 5\) · /);
   });
 

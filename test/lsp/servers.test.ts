@@ -118,6 +118,7 @@ describe('the requests that describe servers to the editor', () => {
     const done = waitForServers(client);
     assert.deepEqual(await inventory(), {
       formats: [{ id: 'zookeeper', title: 'ZooKeeper server log', count: 2 }],
+      otherLogs: 0,
       nodes: 0,
       membersPending: true,
     });

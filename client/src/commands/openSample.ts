@@ -97,7 +97,9 @@ async function hasLogs({ server }: Services): Promise<boolean> {
 async function openInWindow(services: Services, sample: Sample, wantsNewWindow: boolean): Promise<void> {
   const folder = folderOf(services, sample);
   // This file activates the extension in that window.
-  await vscode.workspace.fs.writeFile(vscode.Uri.joinPath(folder, COLLECTION_MARKER), new Uint8Array());
+  const edit = new vscode.WorkspaceEdit();
+  edit.createFile(vscode.Uri.joinPath(folder, COLLECTION_MARKER), { ignoreIfExists: true });
+  await vscode.workspace.applyEdit(edit);
   await openFolder(services.context, folder, wantsNewWindow);
 }
 
