@@ -31,9 +31,9 @@ export default async (open) => {
       'the menu of the bundle',
     );
     await workbench.chooseContextMenuItem('Open Log Bundle…');
-    await page.locator('.pane-header[aria-label="Log Bundles Section"]').waitFor();
+    await workbench.viewHeader('Log Bundles').waitFor();
     // Collapse the Incidents view to make room for the bundle's tree.
-    await page.locator('.pane-header[aria-label="Incidents Section"]').click();
+    await workbench.viewHeader('Incidents').click();
     const labels = async () => (await workbench.tree('Log Bundles')).map(({ label }) => label);
     await eventually(labels, (rows) => rows.includes('var'), 'the content of the bundle');
     await assertEventually(async () => {

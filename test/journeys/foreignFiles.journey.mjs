@@ -67,7 +67,7 @@ export default async (open) => {
     await writeArchive(path.join(folder, 'zk-logs.tar.gz'), 'zk-9/zookeeper.log', log);
     await workbench.runCommand('Refresh Explorer');
     await clickFile('zk-logs.tar.gz');
-    await page.locator('.pane-header[aria-label="Log Bundles Section"]').waitFor();
+    await workbench.viewHeader('Log Bundles').waitFor();
     await assertEventually(async () => {
       const rows = await workbench.tree('Log Bundles');
       assert.deepEqual(

@@ -167,7 +167,7 @@ async function checkAssigning(workbench) {
   await workbench.openFile(file);
   await workbench.tree('Nodes');
   // Collapse the Incidents view to make room for the Nodes view.
-  await page.locator('.pane-header[aria-label="Incidents Section"]').click();
+  await workbench.viewHeader('Incidents').click();
   await workbench.clickTreeRow('Nodes', file);
   await waitForPick();
   await workbench.fillInput('14');

@@ -37,11 +37,11 @@ export default async (open) => {
 
   // The view is hidden until it is asked for.
   await workbench.tree('Incidents');
-  assert.equal(await page.locator('.pane-header[aria-label="Nodes Section"]').count(), 0);
+  assert.equal(await workbench.viewHeader('Nodes').count(), 0);
   const labels = async () => (await workbench.tree('Nodes')).map((row) => row.label);
   await eventually(labels, (rows) => rows.includes('Leaders'), 'the Nodes view');
   // Collapse the Incidents view to make room for the Nodes view.
-  await page.locator('.pane-header[aria-label="Incidents Section"]').click();
+  await workbench.viewHeader('Incidents').click();
   await eventually(labels, (rows) => rows.includes('9 · 10.20.0.143 · leader'), 'the nodes');
   await assertEventually(async () => {
     assert.deepEqual(

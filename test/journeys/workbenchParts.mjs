@@ -33,15 +33,19 @@ export function workbenchParts(page, input) {
     await menuLabels.filter({ hasText: name }).first().click({ delay: 200 });
   };
 
+  /** Finds the header of a view. Its label changes when the view gets a description. */
+  const viewHeader = (name) =>
+    page.locator(`.pane-header:is([aria-label="${name} Section"], [aria-label^="${name} - "])`);
+
   const viewNamed = async (name) => {
-    const header = page.locator(`.pane-header[aria-label="${name} Section"]`);
+    const header = viewHeader(name);
     // A view alone in its container has no header; its tree carries the name.
     const alone = page.locator('.pane', { has: page.locator(`[role="tree"][aria-label="${name}"]`) });
     const view = page.locator('.pane', { has: header }).or(alone).first();
     if (!(await view.isVisible()))
       await (name === 'Nodes' ? openUnlisted(name) : input.runCommand(`Focus on ${name} View`));
     await view.waitFor();
-    if ((await header.count()) > 0 && (await header.getAttribute('aria-expanded')) === 'false') {
+    if (await header.and(page.locator('[aria-expanded="false"]')).isVisible()) {
       await dismissTooltip();
       await header.click();
     }
@@ -54,6 +58,8 @@ export function workbenchParts(page, input) {
   };
 
   return {
+    viewHeader,
+
     /**
      * Returns the visible rows of a tree view. Opens the view and waits for its first row.
      * @param {string} viewName
