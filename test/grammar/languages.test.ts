@@ -176,7 +176,7 @@ const firstLines: Record<Format | 'none', string[]> = {
   ],
 };
 
-describe('languages', { skip: ours.length === 0 && 'none contributed yet' }, () => {
+describe('languages', () => {
   for (const [id, files] of Object.entries(names)) {
     it(`by name: ${id}`, () => {
       for (const name of files) assert.equal(languageOf(name), id, name);

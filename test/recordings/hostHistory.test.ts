@@ -64,19 +64,15 @@ for (const recording of someRecordings(['sites', 'sites-2', 'stack', 'roots'], 4
   if (check?.action === undefined) continue;
   const trigger = new RegExp(check.action);
 
-  /** Whether the prompt cites a run of the trigger that the recording itself has. */
-  const hasTrigger = (withHistory: boolean): Promise<boolean> =>
+  it(`the prompt keeps its trigger after a week of history: ${recording.name}`, () =>
     withRecording(recording, async (folder) => {
       const random = randomFrom(SEED);
       const places: string[] = [];
       let { at } = check;
       for (const [path, lines] of linesIn(folder, HOST_LOG)) {
         const own = lines.filter((line) => trigger.test(line));
-        const all = withHistory
-          ? [...lines, ...historyOf(lines, own.filter(isAction), random)].sort(
-              (a, b) => timeOf(a) - timeOf(b),
-            )
-          : lines;
+        const history = historyOf(lines, own.filter(isAction), random);
+        const all = [...lines, ...history].sort((a, b) => timeOf(a) - timeOf(b));
         const placeOf = (line = ''): string => `${path}:${all.indexOf(line) + 1}`;
         writeLike(folder, path, path, all);
         places.push(...own.map(placeOf));
@@ -86,18 +82,12 @@ for (const recording of someRecordings(['sites', 'sites-2', 'stack', 'roots'], 4
         cwd: folder,
       });
       assert.ok(out.startsWith('From this evidence') && out.length <= 12_000, err);
-      assert.doesNotMatch(
-        /^Changes on all hosts.*(?:\n .*)*/m.exec(out)?.[0] ?? '',
-        /ss -tnp|-nvL|lsof|vmstat/,
-      );
-      return out
-        .split('\n')
-        .some((row) => trigger.test(row) && places.some((place) => row.includes(`${place})`)));
-    });
-
-  it(`the prompt keeps its trigger after a week of history: ${recording.name}`, async (test) => {
-    if (await hasTrigger(true)) return;
-    assert.equal(await hasTrigger(false), false, `lost with SEED=${SEED}`);
-    test.skip('the recording alone does not cite it either');
-  });
+      const [changes] =
+        /^Changes on all hosts.*(?:\n .*)*/m.exec(out) ?? assert.fail('no changes are listed');
+      assert.doesNotMatch(changes, /ss -tnp|-nvL|lsof|vmstat/);
+      // An earlier run of the trigger does not count.
+      const citesTrigger = (row: string): boolean =>
+        trigger.test(row) && places.some((place) => row.includes(`${place})`));
+      assert.ok(out.split('\n').some(citesTrigger), `lost with SEED=${SEED}`);
+    }));
 }
