@@ -7,6 +7,7 @@ import { openPage } from './editor/chromium.mjs';
 import { captureActions } from './pictures/actions.mjs';
 import { captureTriggers } from './pictures/triggers.mjs';
 import { eventually } from '../test/journeys/eventually.mjs';
+import { saveScreenshot } from '../test/journeys/screenshots.mjs';
 import { openWorkbench } from '../test/journeys/workbench.mjs';
 
 const usage = `node scripts/pictures.mjs [--to docs/images] [--only NAME,NAME] [--theme NAME] [--extension FILE.vsix]
@@ -39,7 +40,7 @@ async function captureTimeline() {
     await eventually(statusText, (text) => /\d/.test(text), 'the picture');
     await timeline.locator('#stage').focus();
     await workbench.page.waitForTimeout(3_000);
-    await rename(await workbench.screenshot('timeline'), path.join(values.to, 'timeline.png'));
+    await rename(await saveScreenshot(workbench.page, 'timeline'), path.join(values.to, 'timeline.png'));
   } finally {
     await workbench.close();
   }
@@ -86,7 +87,7 @@ async function captureDecodedFile(name, { file, line, beforeCapture, ...options 
     await workbench.page.waitForTimeout(4_000);
     await beforeCapture?.(workbench);
     await workbench.page.waitForTimeout(700);
-    await rename(await workbench.screenshot(name), path.join(values.to, `${name}.png`));
+    await rename(await saveScreenshot(workbench.page, name), path.join(values.to, `${name}.png`));
   } finally {
     await workbench.close();
   }

@@ -1,4 +1,3 @@
-// Runs last: it waits only briefly for colours, and the stage beside this one has ended by then.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';

@@ -6,6 +6,7 @@ import { ensureChromium } from '../../scripts/editor/chromium.mjs';
 import { ensureVsCodeServer } from '../../scripts/editor/installServer.mjs';
 import { isServerSupported } from '../../scripts/editor/releases.mjs';
 import { reportAlone, withSetupFailures } from '../support/stageResult.mjs';
+import { saveScreenshot } from './screenshots.mjs';
 import { Windows } from './windows.mjs';
 
 const journeysFolder = path.dirname(fileURLToPath(import.meta.url));
@@ -35,7 +36,7 @@ async function runAll({ latest = false, files, only = '' }) {
   }
   await ensureVsCodeServer(latest ? 'latest' : '1.100');
   await ensureChromium();
-  const result = { passed: 0, failed: 0, failures: [] };
+  const result = { passed: 0, failed: 0, failures: [], secondsByFile: {} };
   const windows = new Windows(latest);
   const stopAndExit = () => void windows.stop().then(() => process.exit(130));
   for (const signal of signals) process.once(signal, stopAndExit);
@@ -43,7 +44,9 @@ async function runAll({ latest = false, files, only = '' }) {
     const journey = await import(pathToFileURL(path.join(journeysFolder, file)).href);
     const started = Date.now();
     const failure = await runJourney(journey, path.basename(file, '.journey.mjs'), windows, latest);
-    console.log(`  ${failure ? '✘' : '✔'} ${journey.name} (${((Date.now() - started) / 1000).toFixed(1)} s)`);
+    const seconds = (Date.now() - started) / 1000;
+    console.log(`  ${failure ? '✘' : '✔'} ${journey.name} (${seconds.toFixed(1)} s)`);
+    result.secondsByFile[`test/journeys/${file}`] = seconds;
     result[failure ? 'failed' : 'passed']++;
     if (!failure) continue;
     const reason = failure.stack ?? String(failure);
@@ -55,16 +58,11 @@ async function runAll({ latest = false, files, only = '' }) {
   return result;
 }
 
-/**
- * Keeps the journeys that install the package together, because each switch to or from it restarts VS Code.
- * Those with a line `// Runs last: REASON` follow them.
- */
+/** Keeps the journeys that install the package together, because each switch to or from it restarts VS Code. */
 function inRunningOrder(names) {
-  const rankOf = (name) => {
-    const source = fs.readFileSync(path.join(journeysFolder, name), 'utf8');
-    return source.includes('// Runs last: ') ? 2 : Number(source.includes('packagedExtension'));
-  };
-  return names.toSorted().sort((a, b) => rankOf(a) - rankOf(b));
+  const installs = (name) =>
+    fs.readFileSync(path.join(journeysFolder, name), 'utf8').includes('packagedExtension');
+  return names.toSorted().sort((a, b) => Number(installs(a)) - Number(installs(b)));
 }
 
 /** @returns {Promise<Error | undefined>} the error, if the journey failed */
@@ -79,10 +77,11 @@ async function runJourney(journey, fileName, windows, latest) {
     await windows.close();
     return undefined;
   } catch (error) {
-    await windows.current?.screenshot(`failed-${fileName}`).then(
-      (file) => console.log(`    screenshot: ${path.relative('', file)}`),
-      () => {},
-    );
+    if (windows.current)
+      await saveScreenshot(windows.current.page, `failed-${fileName}`).then(
+        (file) => console.log(`    screenshot: ${path.relative('', file)}`),
+        () => {},
+      );
     await windows.stop();
     return error;
   } finally {

@@ -1,11 +1,10 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
 import { openPage } from '../../scripts/editor/chromium.mjs';
-import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { editorArea } from './editorArea.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 import { npmStart, windowLimitMs } from './npmStart.mjs';
+import { screenshotOnRequest } from './screenshots.mjs';
 import { quickInput } from './quickInput.mjs';
 
 export const name = 'npm start opens the sample at a read timeout, where one key finds the cause';
@@ -22,10 +21,10 @@ export default async () => {
     page = await openPage(runFolder);
     await page.goto(server.address);
     await checkAtReadTimeout(page);
-    await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start.png') });
+    await screenshotOnRequest(page, 'start');
     await page.keyboard.press('Control+Alt+k');
     await checkCauseShown(page);
-    await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-answer.png') });
+    await screenshotOnRequest(page, 'start-answer');
 
     await page.keyboard.press('Enter');
     await page.locator('.editor-group-container.active .tab.active', { hasText: 'gc.log' }).waitFor();
@@ -52,7 +51,7 @@ async function checkTcpmonSample(page) {
     .locator('.monaco-list-row', { hasText: 'server 8' })
     .first()
     .waitFor({ timeout: windowLimitMs });
-  await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-tcpmon.png') });
+  await screenshotOnRequest(page, 'start-tcpmon');
 }
 
 async function checkWrongTokenRefused(address) {

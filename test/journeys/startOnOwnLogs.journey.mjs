@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
 import { openPage } from '../../scripts/editor/chromium.mjs';
-import { projectRoot, samplesFolder } from '../../scripts/editor/releases.mjs';
+import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { eventually } from './eventually.mjs';
 import { npmStart, windowLimitMs } from './npmStart.mjs';
+import { screenshotOnRequest } from './screenshots.mjs';
 import { quickInput } from './quickInput.mjs';
 import { workbenchParts } from './workbenchParts.mjs';
 
@@ -31,7 +32,7 @@ export default async () => {
     );
     await webview().locator('#announcement', { hasText: '2 incidents' }).waitFor({ timeout: windowLimitMs });
     assert.deepEqual(await page.locator('.tab .label-name').allInnerTexts(), ['Timeline']);
-    await page.screenshot({ path: path.join(projectRoot, 'test/artefacts/start-own-logs.png') });
+    await screenshotOnRequest(page, 'start-own-logs');
   } finally {
     await page?.context().browser().close();
     await server.stop();

@@ -1,15 +1,13 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { projectRoot } from '../../scripts/editor/releases.mjs';
 import { copySamples } from '../support/workspaceCopy.mjs';
 import { editorArea } from './editorArea.mjs';
 import { startEditorHost } from './editorHost.mjs';
 import { eventually, waitLimitMs } from './eventually.mjs';
 import { quickInput } from './quickInput.mjs';
+import { saveScreenshot, screenshotOnRequest } from './screenshots.mjs';
 import { waitUntilStill } from './waitUntilStill.mjs';
 import { workbenchParts } from './workbenchParts.mjs';
-
-const artefacts = path.join(projectRoot, 'test/artefacts');
 
 /** @typedef {Awaited<ReturnType<typeof openWindow>>} Workbench */
 
@@ -95,19 +93,11 @@ export async function openWindow(
       /** @param {string} key in Playwright's notation, such as Control+Shift+P */
       press: (key) => page.keyboard.press(key),
 
-      /**
-       * Saves a screenshot of the window in test/artefacts/.
-       * @param {string} name
-       * @returns {Promise<string>} the image's path
-       */
-      async screenshot(name) {
-        const file = path.join(artefacts, `${name}${latest ? '-latest' : ''}.png`);
-        await page.screenshot({ path: file, animations: 'disabled' });
-        return file;
-      },
+      /** @param {string} name of the image that `--screenshots` saves */
+      screenshot: (name) => screenshotOnRequest(page, latest ? `${name}-latest` : name),
     };
   } catch (error) {
-    await page.screenshot({ path: path.join(artefacts, 'workbench-did-not-open.png') }).catch(() => {});
+    await saveScreenshot(page, 'workbench-did-not-open').catch(() => {});
     throw error;
   }
 }

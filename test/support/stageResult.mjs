@@ -6,6 +6,7 @@ import { SetupError } from '../../scripts/editor/programs.mjs';
  * @property {number} failed
  * @property {number} [skipped]
  * @property {string[]} [failures] the name of each failed test, with the reason on the following lines
+ * @property {Record<string, number>} [secondsByFile]
  */
 
 /**

@@ -9,7 +9,7 @@ import { withSourcePositions } from './sourceStack.mjs';
  * @returns {Promise<import('./stageResult.mjs').StageResult>}
  */
 export async function report(events, processes, listsTests) {
-  const result = { passed: 0, failed: 0, skipped: 0, failures: [] };
+  const result = { passed: 0, failed: 0, skipped: 0, failures: [], secondsByFile: {} };
   const fail = (name, reason) => {
     const failure = `${name}\n${withSourcePositions(reason)}`;
     console.log(`✖ ${failure}`);
@@ -40,6 +40,7 @@ export async function report(events, processes, listsTests) {
     const mark = hasFailed ? '✖' : data.skip ? '-' : '✔';
     const name = names.slice(0, data.nesting + 1).join(' › ');
     const hasFailedChild = error?.failureType === 'subtestsFailed';
+    if (unfinished.has(data.name)) result.secondsByFile[data.name] = ms / 1000;
     if (unfinished.delete(data.name)) console.log(`${mark} ${data.name} (${(ms / 1000).toFixed(1)} s)`);
     else if (listsTests) console.log(`${'  '.repeat(data.nesting)}${mark} ${data.name}`);
     if (data.skip) console.log(`- skipped: ${name}${data.skip === true ? '' : ` (${data.skip})`}`);

@@ -9,8 +9,13 @@ export async function run(): Promise<void> {
     if (name.endsWith('.test.js')) mocha.addFile(path.join(__dirname, name));
   }
   const failures: string[] = [];
+  const secondsByFile: Record<string, number> = {};
   const stats = await new Promise<Mocha.Stats | undefined>((resolve) => {
     const runner = mocha.run(() => resolve(runner.stats));
+    runner.on('test end', ({ file = '', duration = 0 }) => {
+      const source = `test/vscode/suite/${path.basename(file, '.js')}.ts`;
+      secondsByFile[source] = (secondsByFile[source] ?? 0) + duration / 1000;
+    });
     runner.on('fail', (test, error: Error) =>
       failures.push(`${test.fullTitle()}\n${error.stack ?? error.message}`),
     );
@@ -20,6 +25,7 @@ export async function run(): Promise<void> {
     failed: stats?.failures ?? 1,
     skipped: stats?.pending ?? 0,
     failures,
+    secondsByFile,
   };
   const resultFile = process.env['LOG_LENS_TEST_RESULT'];
   if (resultFile) fs.writeFileSync(resultFile, JSON.stringify(result));
