@@ -48,7 +48,7 @@ describe('a standalone server keeps its role but is unavailable', () => {
 
   it('during a long GC pause, and the fsync that the pause delays is not a second incident', async () => {
     assert.deepEqual(await descriptionsOf([fsync('05:30', 20_010)], { 'solo/gc.log': FULL_GC }), [
-      'The server paused for 20 s (Full GC). The incident was over after 20 s.',
+      'The server paused for 20 s (Full GC).',
     ]);
   });
 });

@@ -46,7 +46,7 @@ export function toIncidentRow(
   const finding = answer && findingsOf(answer)[index];
   if (!finding) return undefined;
   const timeFormat = timeFormatOf(answer);
-  return 'kind' in finding
+  return finding.findingType === 'incident'
     ? { kind: 'incident', incident: finding, number: index + 1, timeFormat }
     : {
         kind: 'problem',

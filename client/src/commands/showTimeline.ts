@@ -33,7 +33,7 @@ export async function showTimeline(
 function targetOf(findings: readonly (Incident | Problem)[]): TimelineTarget | undefined {
   const [first, last] = [findings[0], findings.at(-1)];
   if (!first || !last) return undefined;
-  return 'kind' in first && first === last
+  return first.findingType === 'incident' && first === last
     ? { type: 'incident', incidentStart: first.from, text: first.words }
     : { type: 'span', from: first.from, to: last.to, text: first === last ? first.words : '' };
 }

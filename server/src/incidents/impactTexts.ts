@@ -5,6 +5,7 @@ import { MAX_VOTE_GAP_MS, STATE_TOLERANCE_MS } from '../facts/history/coverage.t
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
 import { processIn } from '../facts/roles/inferredRoles.ts';
+import type { Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { MIN_NOTICEABLE_MS, formatBounds, durationBounds } from './boundTexts.ts';
@@ -96,17 +97,20 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
     : { short: t('quorum kept'), sentence: t('ZooKeeper kept its quorum.'), writes: 'yes' };
 }
 
-/** Leaves out the sentence about the quorum where it adds nothing, and a length that it states too. */
+/** Leaves out the sentence about the quorum where it adds nothing, and a length that it or the headline states too. */
 export function withoutRedundant(
   recovery: Impact,
   quorum: Impact | undefined,
-  { kind, primary }: DiagnosedIncident,
+  incident: DiagnosedIncident,
 ): Impact[] {
+  const { kind, primary, to } = incident;
+  const pause = statedPauseOf(incident);
+  const repeatsPause = recovery.isOnlyLength && pause !== undefined && to - pause.to < MIN_NOTICEABLE_MS;
   // A standalone server accepts no writes for as long as it is out. One that cannot join sees no quorum.
   const isRedundant =
     primary.lostRole.role === 'standalone' ||
     (quorum?.isUnknown && (kind === 'not-joined' || (primary.joinFailure && !primary.joinFailure.isSymptom)));
-  if (!quorum || isRedundant) return [recovery];
+  if (!quorum || isRedundant) return repeatsPause ? [] : [recovery];
   return recovery.isOnlyLength && recovery.duration === quorum.duration ? [quorum] : [recovery, quorum];
 }
 
@@ -216,20 +220,21 @@ export function recoveryImpact(
       };
 }
 
-/** Counts from the end of a pause that the headline states. Two lengths would read as their sum. */
-function rejoinedText(subject: string, incident: DiagnosedIncident, duration: string): string {
+/** Returns the pause with which an incident began, if the headline states its length. */
+function statedPauseOf(incident: DiagnosedIncident): Span | undefined {
   const { primary, outages, from, to } = incident;
   const { cause } = mainCauseOf(incident);
   const { pause } = cause;
   const isStated = cause === primary.cause && cause.certainty === 'proven' && !cause.longerPause;
-  if (
-    !pause ||
-    !isStated ||
-    outages.length > 1 ||
-    pause.to > to ||
-    Math.abs(pause.from - from) >= MIN_NOTICEABLE_MS
-  )
-    return t('{0} rejoined after {1}.', subject, duration);
+  if (!pause || !isStated || outages.length > 1 || pause.to > to) return undefined;
+  return Math.abs(pause.from - from) < MIN_NOTICEABLE_MS ? pause : undefined;
+}
+
+/** Counts from the end of a pause that the headline states. Two lengths would read as their sum. */
+function rejoinedText(subject: string, incident: DiagnosedIncident, duration: string): string {
+  const { to } = incident;
+  const pause = statedPauseOf(incident);
+  if (!pause) return t('{0} rejoined after {1}.', subject, duration);
   return to - pause.to < MIN_NOTICEABLE_MS
     ? t('{0} rejoined as soon as it resumed.', subject)
     : t('{0} rejoined {1} after it resumed.', subject, formatDuration(Math.max(100, to - pause.to)));

@@ -63,7 +63,7 @@ export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMar
  * Returns `error` for an incident that is ongoing or stopped writes, and `information` for a deliberate stop.
  */
 function severityOf(entry: Incident | Problem): CauseMark['severity'] {
-  if (!('kind' in entry)) return 'warning';
+  if (entry.findingType === 'problem') return 'warning';
   if (entry.open ?? entry.noWritesMs > 0)
     return ['rolling-restart', 'planned-work'].includes(entry.kind) ? 'information' : 'error';
   return isStopOrKill(entry.cause) ? 'information' : 'warning';

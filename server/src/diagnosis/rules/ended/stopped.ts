@@ -12,6 +12,9 @@ import type { Finding, Rule } from '../../rule.ts';
 import { withEmptyReturn } from './cameBackEmpty.ts';
 import { collectedFilesOf, endEvidence, findExitWithoutError, readSyslogStep } from './exitWithoutError.ts';
 
+/** A server that is away for longer was left stopped, and not just restarted. */
+const MAX_RESTART_MS = 120_000;
+
 export const stopped: Rule = {
   id: 'ended/stopped',
   kind: 'ended',
@@ -40,7 +43,7 @@ export const stopped: Rule = {
     return withEmptyReturn(outage, {
       certainty: 'proven',
       servers: [outage.server],
-      label: outage.isOpen ? t('Stopped') : t('Restart'),
+      label: outage.isOpen || outage.to - outage.from > MAX_RESTART_MS ? t('Stopped') : t('Restart'),
       verbPhrase: t('was stopped'),
       verbPhraseForAll: () => t('were stopped'),
       text: end.signal?.stop
