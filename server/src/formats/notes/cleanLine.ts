@@ -1,4 +1,4 @@
-import { loggerTextStart } from '../layouts/loggerTextStart.ts';
+import { loggerTextStart, STACK_TRACE } from '../layouts/loggerTextStart.ts';
 import { isPrefix } from '../tolerant/prefix.ts';
 import { readLine } from '../tolerant/readLine.ts';
 
@@ -59,8 +59,9 @@ export function isLogLine(text: string): boolean {
 const INLINE_CODE = /(`{1,3})([^`]{20,})\1|<code>([^<]{20,})<\/code>|\{\{([^{}]{20,})\}\}/g;
 const TABLE_CELL = /(?<=\|)[^|]{20,}(?=\|)/g;
 const TIME_OF_DAY = /\d:\d\d:\d\d/;
+const LINE_NUMBER = /^ {0,8}\d{1,9}[ \t]/;
 
-/** Finds a log line in inline code, in a row of a table, or after the first words of a sentence. */
+/** Finds a log line in inline code, in a row of a table, or after a line number or the first words of a sentence. */
 export function embeddedLogLine(line: CleanLine): CleanLine | undefined {
   const { text } = line;
   const trimmed = (start: number, inner: string): CleanLine =>
@@ -78,6 +79,8 @@ export function embeddedLogLine(line: CleanLine): CleanLine | undefined {
       trimmed(1, text.trimEnd().slice(1, -1)),
     ].find((part) => TIME_OF_DAY.test(part.text) && isLogLine(part.text));
   }
+  const numberEnd = LINE_NUMBER.exec(text)?.[0].length;
+  if (numberEnd && STACK_TRACE.test(text.slice(numberEnd).trim())) return slice(line, numberEnd);
   const start = loggerTextStart(text);
   const before = text.slice(0, start);
   if (!start || (isPrefix(before) && !/\p{Script=Han}|["“*]$/u.test(before))) return undefined;

@@ -1,4 +1,5 @@
 import { only } from '../../log/listsBy.ts';
+import { clientReader } from '../clients/reader.ts';
 import { myidOn } from '../detect.ts';
 import { zookeeper } from '../zookeeper/index.ts';
 import { hasClientLines, type QuotedLog } from './quotedLogs.ts';
@@ -17,13 +18,18 @@ export interface OwnedLog extends QuotedLog {
  * Decides whose each log is. A JVM's lines belong to the one server or client in their excerpt, or else to the
  * nearest client: a pause counts for a client only if it matches that client's silence.
  */
-export function withOwners(byExcerpt: readonly (readonly QuotedLog[])[]): OwnedLog[] {
+export function withOwners(byExcerpt: readonly (readonly QuotedLog[])[], isUnbroken: boolean): OwnedLog[] {
   const unnamedServers: UnnamedServer[] = [];
+  const clientsBySession = new Map<bigint, number>();
+  const ownerOf = (log: QuotedLog, writer: OwnedLog['writer']): OwnedLog['owner'] => {
+    if (writer === 'server') return serverOf(log, unnamedServers);
+    return writer === 'client' ? clientOf(log, clientsBySession) : firstLineOf(log);
+  };
   const owned = byExcerpt.map((logs) =>
     logs.map((log): OwnedLog => {
       const writer = writerOf(log);
-      const owner = log.host ?? (writer === 'server' ? serverOf(log, unnamedServers) : firstLineOf(log));
-      return { ...log, writer, owner, isWhole: byExcerpt.length === 1 && log.isLikeFile === true };
+      const owner = log.host ?? ownerOf(log, writer);
+      return { ...log, writer, owner, isWhole: isUnbroken && log.isLikeFile === true };
     }),
   );
   const clients = owned.flat().filter(({ writer, host }) => writer === 'client' && host === undefined);
@@ -44,6 +50,17 @@ function writerOf({ recognition: { format, standIn }, lines }: QuotedLog): Owned
 }
 
 const firstLineOf = ({ lines }: QuotedLog): number => lines[0]?.line ?? 0;
+
+/** Excerpts in which a client library names the same session are one client's. */
+function clientOf(log: QuotedLog, clientsBySession: Map<bigint, number>): number {
+  const sessions = log.lines.flatMap(({ text }) => {
+    const parsed = clientReader.parseLine(text, '');
+    return parsed?.library && parsed.session ? parsed.session : [];
+  });
+  const [client = firstLineOf(log)] = sessions.flatMap((id) => clientsBySession.get(id) ?? []);
+  for (const id of sessions) clientsBySession.set(id, client);
+  return client;
+}
 
 interface UnnamedServer {
   readonly firstLine: number;

@@ -1,6 +1,6 @@
-import { only } from '../../log/listsBy.ts';
 import { detectAny } from '../detect.ts';
 import type { CleanLine } from './cleanLine.ts';
+import { joinContinuations } from './continuations.ts';
 import { divideText } from './excerpts.ts';
 import { type OwnedLog, withOwners } from './owners.ts';
 import { logsInExcerpt, type QuotedLog } from './quotedLogs.ts';
@@ -21,15 +21,18 @@ interface Quotations {
 /** Finds the logs in a text, wherever their lines stand, and decides who wrote each. */
 export async function quotationsIn(lines: readonly string[]): Promise<Quotations> {
   const { excerpts, fenced, hasProse } = await divideText(lines);
-  const byExcerpt = excerpts.map(logsInExcerpt).filter(({ length }) => length > 0);
-  const logs = withOwners(byExcerpt);
+  const joined = joinContinuations(excerpts, lines);
+  const byExcerpt = joined.map(logsInExcerpt).filter(({ length }) => length > 0);
+  // A comment may stand for lines that were left out.
+  const isUnbroken = byExcerpt.length === 1 && joined.length === excerpts.length;
+  const logs = withOwners(byExcerpt, isUnbroken);
   const isSupported = ({ writer, recognition }: OwnedLog): boolean =>
     writer !== 'other' || !recognition.format.isGeneric;
   return {
     logs: logs.some(isSupported) ? logs : [],
     fenced,
     hasProse,
-    isOneLog: fenced.length === 0 && isReadAsFile(lines, only(byExcerpt) ?? []),
+    isOneLog: isUnbroken && fenced.length === 0 && isReadAsFile(lines, logs),
   };
 }
 
