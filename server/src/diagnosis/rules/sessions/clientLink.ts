@@ -1,11 +1,16 @@
-import { isOverLoopback } from '../../../facts/sessions/attempts.ts';
+import { type FailedAttempt, failedAttempts, isOverLoopback } from '../../../facts/sessions/attempts.ts';
 import { t } from '@vscode/l10n';
-import { clientEvidence, expiryEvidence, lossEvidence } from '../../../facts/sessions/disruption.ts';
+import {
+  clientEvidence,
+  type Disruption,
+  expiryEvidence,
+  lossEvidence,
+} from '../../../facts/sessions/disruption.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
 import { hasRecordIn } from '../../../facts/pauses/logSilences.ts';
 import { isOnlyLoss, isSharedByHosts } from '../../../facts/sessions/witnesses.ts';
 import { instant } from '../../../log/instant.ts';
-import type { Rule } from '../../rule.ts';
+import type { Rule, SessionFinding } from '../../rule.ts';
 
 export const clientLink: Rule = {
   id: 'client-link/cut',
@@ -16,7 +21,7 @@ export const clientLink: Rule = {
     evidence:
       'The client gives up its connection on time, so it was running. Its attempts on other servers time out too, while a server logs without an outage, or other clients stay connected.',
     lookalike:
-      "One server that does not answer, or an ensemble without a quorum. The next server then accepts the session, or the servers' logs show the outage.",
+      "One server that does not answer, or an ensemble without a quorum. The next server then accepts the session, or the servers' logs show the outage. If a TCP connection opened, the finding says only that the servers did not answer.",
     fix: "Check the network between the client's host and the client port of the servers: firewalls, routes, load balancers and the host's own interface.",
   },
   async whyDisrupted(disruption, cluster) {
@@ -30,6 +35,9 @@ export const clientLink: Rule = {
     const hasServerLogs = cluster.servers.some(({ periods }) => (periods[0]?.from ?? Infinity) <= loss.at);
     // Without the session timeout, nothing shows that the client gave up on time, and so was not paused.
     if (!hasServerLogs && (!onOtherServer || !disruption.timeoutMs)) return undefined;
+    // A TCP connection that opens shows a working network. The kernel opens it for a stalled server too.
+    const unanswered = failedAttempts(disruption).find(({ how }) => how === 'unanswered');
+    if (unanswered) return describeUnanswered(unanswered, disruption);
     // A server that expires the session on time was running too.
     const dueAt = disruption.from + (disruption.timeoutMs ?? 0) + disruption.tickMs;
     const wasServerRunning = await hasRecordIn(
@@ -69,3 +77,28 @@ export const clientLink: Rule = {
     };
   },
 };
+
+function describeUnanswered(attempt: FailedAttempt, disruption: Disruption): SessionFinding {
+  return {
+    certainty: 'possible',
+    guess: { suspects: t('servers that stalled, or a proxy or network that lost the data') },
+    servers: [],
+    variant: 'unanswered',
+    label: t('No answer from the servers'),
+    text: t('the servers did not answer'),
+    detail: t('A new TCP connection opened, but its session request timed out.'),
+    fix: () => [
+      t(
+        'Check the logs and GC logs of all servers for a pause or a slow fsync at that time, the leader first.',
+      ),
+      t(
+        'If they show none, check the proxies, load balancers and firewalls between the client and the servers.',
+      ),
+    ],
+    evidence: [
+      lossEvidence(disruption),
+      clientEvidence(attempt, disruption, t('the next attempt timed out too')),
+      expiryEvidence(disruption),
+    ],
+  };
+}
