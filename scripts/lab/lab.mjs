@@ -120,9 +120,10 @@ const runsFaults = !values.chaos && !values.collect;
 const needsKafka = runsFaults && names.some((name) => faultNamed(name).kafka);
 const scripts = resolve(values.scripts ?? DEBIAN_SCRIPTS);
 const needsKdc = runsFaults && names.some((name) => faultNamed(name).isSecured);
+const needsJdk = runsFaults && names.some((name) => faultNamed(name).needsJdk);
 const missing = findMissing(scripts, {
   maven: needsKafka || Boolean(values.zookeeper),
-  jdk: needsKafka || needsKdc,
+  jdk: needsKafka || needsKdc || needsJdk,
   kdc: needsKdc,
   ssh: values.collect,
 });

@@ -3,6 +3,7 @@ import { configurationFaults } from './configuration.mjs';
 import { dataFaults } from './data.mjs';
 import { diskFaults } from './disk.mjs';
 import { dropoutFaults } from './dropouts.mjs';
+import { expiryFaults } from './expiries.mjs';
 import { generatedFaults } from './generated.mjs';
 import { kafkaFaults } from './kafka.mjs';
 import { networkFaults } from './network.mjs';
@@ -20,6 +21,7 @@ import { znodeFaults } from './znodes.mjs';
  * @property {Omit<import('../kafka/judge.d.mts').Expected, 'cause'>} [kafka] adds Kafka, and says how to judge the answers
  * @property {'before 3.10' | 'from 3.10'} [releases] set if only those have this fault
  * @property {true} [isSecured] adds the hosts of a KDC and of an application
+ * @property {true} [needsJdk] set if it compiles a client of its own
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
  * @property {(lab: Lab) => Promise<void>} provoke injects the fault, and returns when the logs show it
  * @property {typeof import('../diagnose.mjs').mainCause} [chooseCause] picks the advice to follow, by default the first
@@ -41,6 +43,7 @@ export const faults = [
   ...generatedFaults,
   ...networkFaults,
   ...dropoutFaults,
+  ...expiryFaults,
   ...clientFaults,
   ...securedFaults,
   ...znodeFaults,

@@ -12,10 +12,12 @@ const JVM_FLAGS = ['-Xmx96m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1'];
 
 export class Application extends Host {
   #command = '';
+  #program;
 
-  /** @param {string} folder */
-  constructor(folder) {
+  /** @param {string} folder @param {string} program a class in the `host` folder */
+  constructor(folder, program = 'Application') {
     super('app1', '10.77.0.60', join(folder, 'app1'));
+    this.#program = program;
   }
 
   /**
@@ -28,17 +30,17 @@ export class Application extends Host {
     const [server] = servers;
     mkdirSync(this.path(LOGS), { recursive: true });
     cpSync(server.path('/srv/zookeeper/lib'), this.path('/srv/home/lib'), { recursive: true });
-    for (const name of ['Application.java', 'log4j.properties', 'logback.xml'])
+    for (const name of [`${this.#program}.java`, 'log4j.properties', 'logback.xml'])
       copyFileSync(hostFile(name), this.path(`/srv/home/${name}`));
     // On the host, javac crashes on Debian's jars.
     await promisify(execFile)(
       'javac',
-      [...JVM_FLAGS.map((flag) => `-J${flag}`), '-proc:none', '-cp', 'lib/*', 'Application.java'],
+      [...JVM_FLAGS.map((flag) => `-J${flag}`), '-proc:none', '-cp', 'lib/*', `${this.#program}.java`],
       { cwd: join(this.folder, 'home') },
     );
     const connectString = servers.map(({ domainName }) => `${domainName}:${port}`).join(',');
     const options = [...JVM_FLAGS, '-Dlab.log=FILE', ...flags].join(' ');
-    this.#command = `java ${options} -cp '.:lib/*' Application ${connectString}`;
+    this.#command = `java ${options} -cp '.:lib/*' ${this.#program} ${connectString}`;
   }
 
   /** Starts or restarts the application, and waits until it has written. */
@@ -46,7 +48,7 @@ export class Application extends Host {
     await this.run('pkill java');
     await waitUntil('the application has ended', async () => !(await this.run('ps -C java')).ok);
     const { length } = this.read(LOG);
-    await this.runOrThrow(`${this.#command} &>>application.out &`);
+    await this.runOrThrow(`${this.#command} &>>application.out & echo $! >application.pid`);
     await this.waitForLog(' committed', length);
   }
 
