@@ -173,7 +173,8 @@ export const joiningBugs: readonly BugDefinition[] = [
       workaround: 'Restart the server',
     },
     signature: async ({ servers: [server], span }) =>
-      server && (await listenerStops(server)).findLast(({ at }) => at <= span.to),
+      server &&
+      (await listenerStops(server)).findLast(({ at, isAfterTimeout }) => isAfterTimeout && at <= span.to),
   },
   {
     id: 'ZOOKEEPER-3769',

@@ -15,16 +15,19 @@ export const voteReceiverDeaths = cached(async (server: Server): Promise<Message
   ),
 );
 
-/**
- * Finds the lines on which the election listener stopped after a timeout, as opposed to a failure to bind.
- */
-export const listenerStops = cached(async (server: Server): Promise<Message[]> => {
+/** The line on which the election listener stopped. */
+interface ListenerStop extends Message {
+  readonly isAfterTimeout: boolean;
+}
+
+/** Finds the stops of the election listener after a timeout, or without a logged error such as a failure to bind. */
+export const listenerStops = cached(async (server: Server): Promise<ListenerStop[]> => {
   const errors = await messagesOf(server, ['election-listener-failed']);
-  return errors.filter(
-    ({ text }, index) =>
-      text.startsWith("As I'm leaving") &&
-      errors[index - 1]?.exceptions[0]?.type === 'SocketTimeoutException',
-  );
+  return errors.flatMap((error, index) => {
+    if (!error.text.startsWith("As I'm leaving")) return [];
+    const isAfterTimeout = errors[index - 1]?.exceptions[0]?.type === 'SocketTimeoutException';
+    return isAfterTimeout || errors.length === 1 ? { ...error, isAfterTimeout } : [];
+  });
 });
 
 /**

@@ -10,7 +10,8 @@ import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { onlyClientsNote } from './incidentCoverage.ts';
-import { uncitedLineNotes } from './lineNotes.ts';
+import { isError, uncitedLineNotes } from './lineNotes.ts';
+import { MAX_UNEXPLAINED, unexplainedPatterns } from './patterns.ts';
 
 type Finding = Incident | Problem;
 
@@ -31,7 +32,12 @@ export async function withOtherLines(
     (finding) =>
       finding.cause.servers.length > 0 || (finding.findingType === 'incident' && finding.outages.length > 0),
   );
-  const cited = [...findings.flatMap(({ lines }) => lines), ...(answer.otherWarnings ?? [])];
+  const unexplained = unexplainedPatterns(answer).slice(0, MAX_UNEXPLAINED);
+  const cited = [
+    ...unexplained.map(({ at }) => at),
+    ...findings.flatMap(({ lines }) => lines),
+    ...(answer.otherWarnings ?? []),
+  ];
   const isCited = ({ uri, line, endLine }: ExcerptRecord): boolean =>
     cited.some((own) => fileOf(own.uri) === fileOf(uri) && line <= own.line && own.line <= endLine);
   // A server that fails logs many warnings, which add nothing.
@@ -39,8 +45,16 @@ export async function withOtherLines(
     (finding) =>
       finding.findingType === 'incident' || (!isOfClients(finding.cause) && !isUnknownCause(finding.cause)),
   );
-  const isWanted = ({ at }: ExcerptRecord): boolean =>
-    span.from <= at && at <= span.to && !failures.some((failure) => isNear(failure, { from: at, to: at }));
+  // An error may be the real cause, unless that is proven.
+  const provenFailures = failures.filter(
+    ({ cause }) => cause.certainty === 'proven' && !isUnknownCause(cause),
+  );
+  const isWanted = (record: ExcerptRecord): boolean => {
+    const { at } = record;
+    if (at < span.from || at > span.to) return false;
+    const covering = isError(record) ? provenFailures : failures;
+    return !covering.some((failure) => isNear(failure, { from: at, to: at }));
+  };
   const notes: string[] = [];
   for (const ensemble of await snapshot.ensembles())
     notes.push(...(await uncitedLineNotes((await findIncidents(ensemble)).cluster, isCited, isWanted)));

@@ -6,8 +6,9 @@ import { textOfRecord } from '../../facts/evidence.ts';
 import { type Excerpt, type ExcerptRecord, excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { httpInServerId, whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
+import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
-import { isWarning, type LogRecord } from '../../log/record.ts';
+import { isWarning, type LogRecord, weightOf } from '../../log/record.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { shortened } from '../text/shortened.ts';
@@ -52,9 +53,7 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineN
       reason ??
       whyExpired(record, records) ??
       meaningOf(record) ??
-      (isAlone && excerpts.length === 1 && warnings.includes(record)
-        ? t('This message is not known, so it may or may not matter.')
-        : undefined);
+      (isAlone && excerpts.length === 1 && warnings.includes(record) ? unknownMeaning() : undefined);
     if (meaning === undefined || notes.has(meaning)) continue;
     const quote = quoteOf(record);
     const text = reason ? t('{0} is harmless. {1}', quote, reason) : t('{0}: {1}', quote, meaning);
@@ -64,20 +63,28 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineN
   return [...clientPortNotes(records).map((text) => ({ text })), ...explained.slice(0, MAX_NOTES)];
 }
 
-/** Explains each kind of known warning in a short excerpt of which no finding cites a line. */
+/** Quotes each kind of error or known warning in a short excerpt of which no finding cites a line, errors first. */
 export async function uncitedLineNotes(
   cluster: Cluster,
   isCited: (record: ExcerptRecord) => boolean,
   isWanted: (record: ExcerptRecord) => boolean,
 ): Promise<string[]> {
   const warnings = (await excerptsOf(cluster)).flatMap(recordsToExplain).filter(isWarning);
-  return [...listsBy(warnings, meaningOf)]
-    .flatMap(([meaning, alike]) => {
-      const record = alike.find((each) => isWanted(each) && whyHarmless(each) === undefined);
-      return meaning && record && !alike.some(isCited) ? t('{0}: {1}', quoteOf(record), meaning) : [];
-    })
-    .slice(0, MAX_NOTES);
+  const kindOf = (record: ExcerptRecord): string =>
+    `${record.level} ${meaningOf(record) ?? maskedText(textOfRecord(record))}`;
+  const uncited = [...listsBy(warnings, kindOf).values()]
+    .filter((alike) => !alike.some(isCited))
+    .flatMap((alike) => alike.find((record) => isWanted(record) && whyHarmless(record) === undefined) ?? []);
+  const errors = uncited.filter(isError);
+  const knownWarnings = uncited.filter((record) => !isError(record) && meaningOf(record) !== undefined);
+  return [...errors, ...knownWarnings]
+    .slice(0, Math.max(errors.length, MAX_NOTES))
+    .map((record) => t('{0}: {1}', quoteOf(record), meaningOf(record) ?? unknownMeaning()));
 }
+
+export const isError = ({ level }: LogRecord): boolean => weightOf(level) >= weightOf('ERROR');
+
+const unknownMeaning = (): string => t('This message is not known, so it may or may not matter.');
 
 const quoteOf = (record: ExcerptRecord): string =>
   quoteLog(shortened(textOfRecord(record), MAX_QUOTE_LENGTH));

@@ -10,6 +10,8 @@ import type { Incident, Pattern, Problem } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 
 const MAX_PATTERNS = 20;
+/** A brief answer quotes this many unexplained patterns. */
+export const MAX_UNEXPLAINED = 3;
 /** A message this long before an incident still counts as part of it. */
 const LEAD_MS = 2_000;
 

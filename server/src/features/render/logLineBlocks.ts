@@ -6,7 +6,7 @@ import type { LogExtent, LogLineCount } from '../../protocol/logLines.ts';
 import { roleLabel } from '../../protocol/member.ts';
 import { PAGE_COMMANDS } from '../../protocol/page.ts';
 import { formatDuration } from '../../protocol/spans.ts';
-import { unexplainedPatterns } from '../incidents/patterns.ts';
+import { MAX_UNEXPLAINED, unexplainedPatterns } from '../incidents/patterns.ts';
 import { commandLink } from '../text/markdown.ts';
 import type { Cell, LabelledField, OutputBlock } from './blocks.ts';
 import type { Findings } from './findings.ts';
@@ -69,8 +69,6 @@ export function logLineBlocks(findings: Findings, style: OutputStyle): OutputBlo
   const isFolded = style.foldsCounts && findings.summary.length > 0;
   return isFolded ? [{ appendix: t('Log lines'), blocks: table }] : table;
 }
-
-const MAX_UNEXPLAINED = 3;
 
 /** Quotes the first line of each warning or error that nothing else in the answer accounts for. */
 export const unexplainedBlocks = (findings: Findings, style: OutputStyle): OutputBlock[] =>

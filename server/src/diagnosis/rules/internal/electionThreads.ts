@@ -103,7 +103,7 @@ export const listenerStopped = lostThreadRule({
   doc: {
     title: 'The election listener stopped',
     evidence:
-      "`Exception while listening` with `SocketTimeoutException`, then `As I'm leaving the listener thread`. Its peers can no longer connect to its election port.",
+      "`As I'm leaving the listener thread`, alone or after `Exception while listening` with `SocketTimeoutException`. Its peers can no longer connect to its election port.",
     lookalike:
       'A missing quorum, or a listener that never got its port. The first shows in the other logs, the second as a `BindException`.',
     fix: 'Restart the server.',

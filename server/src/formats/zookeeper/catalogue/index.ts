@@ -52,4 +52,5 @@ export const SCANNED_EXCEPTIONS = [
   'SSLHandshakeException',
   'MemoryError',
   'Unreasonable length',
+  'bits have rolled over',
 ] as const;
