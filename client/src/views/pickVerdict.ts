@@ -40,11 +40,13 @@ export function wrapped(text: string, width: number): { text: string; rest?: str
 function brokenRow(row: VerdictRow): VerdictRow {
   const { text, role } = row;
   if (textWidth(text) <= STATEMENT_WIDTH) return row;
-  // The editor would cut off the end of a command, which may decide.
-  if (role === 'action') return { ...row, ...wrapped(text, STATEMENT_WIDTH) };
   const ends = [...text.matchAll(/[:.] |[：。](?=.)/g)].map(({ index }) => index + 1);
   const end = ends.findLast((index) => textWidth(text.slice(0, index)) <= STATEMENT_WIDTH);
-  return end === undefined ? row : { ...row, text: text.slice(0, end), rest: text.slice(end).trim() };
+  const rest = text.slice(end).trim();
+  // The editor would cut off the end of a command, which may decide.
+  if (role === 'action' && textWidth(rest) > STATEMENT_WIDTH)
+    return { ...row, ...wrapped(text, STATEMENT_WIDTH) };
+  return end === undefined ? row : { ...row, text: text.slice(0, end), rest };
 }
 
 /** Lists the statements of the verdict in their order, and then the traffic. */
