@@ -18,6 +18,6 @@ export function extractionBar(connection: Connection): (share: number) => void {
     if (percent === shownPercent || Date.now() - startedAt < SHOW_AFTER_MS) return;
     shownPercent = percent;
     if (share < 1) bar ??= begin(percent).catch(() => undefined);
-    void bar?.then((shown) => (share < 1 ? shown?.report(percent) : shown?.done()));
+    void bar?.then((shown) => (share < 1 ? shown?.report(percent, `${percent} %`) : shown?.done()));
   };
 }
