@@ -20,6 +20,8 @@ const FORMS = [
 
 /** These always take every form, with stored items: an ensemble alone, and one with a dependent program. */
 const IN_ALL_FORMS = ['faults/bind-loopback', 'sites/hbase-rs-paused'];
+/** These have stored items as they are: the folders of Kubernetes' nodes. */
+const WITH_STORED_ITEMS = ['kubernetes/client-evicted-node'];
 
 const inForm = ({ name, writeTo }: Case, [form, filesOf]: Form, stores: boolean): Input => ({
   name: `${name}@${form.toLowerCase().replace(/\W+/g, '-')}`,
@@ -39,5 +41,6 @@ export const inputsOf = (cases: readonly Case[], allForms = false): Input[] =>
     const takesAll = allForms || IN_ALL_FORMS.includes(each.name);
     const draw = createHash('sha1').update(each.name).digest().readUInt32BE();
     const forms = FORMS.filter((_, index) => takesAll || index === draw % FORMS.length);
-    return [{ ...each, stores: takesAll }, ...forms.map((form) => inForm(each, form, takesAll))];
+    const stores = takesAll || WITH_STORED_ITEMS.includes(each.name);
+    return [{ ...each, stores }, ...forms.map((form) => inForm(each, form, takesAll))];
   });

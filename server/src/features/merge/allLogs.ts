@@ -56,7 +56,9 @@ export async function allLogs(
     noteSkipped(log.uri, readingProblem(error));
   const zone = mostCommonZone(await snapshot.ensemble(signal));
 
-  return withFilter(options, sources, snapshot, async (filter) => {
+  const onUnknownServer = (note: string): void => void notes.unshift(note);
+
+  return withFilter({ ...options, onUnknownServer }, sources, snapshot, async (filter) => {
     const starts = blockStarts(sources.filter((source) => filter.includes(source)));
     const readsAll = starts.length <= limits.wholeBlocks || isSearch(options);
     const wantedRows = readsAll ? limits.rows : (side ?? options.level) ? limits.moreRows : limits.firstRows;

@@ -19,7 +19,7 @@ import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { countedRecords, type CountedRecords, hasLineIn } from './countedRecords.ts';
 import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
-import { hasLabelIn, logsOfServer, type MergeSource, withCopies } from './sources.ts';
+import { hasLabelIn, logsOfServer, type MergeSource, unknownServerText, withCopies } from './sources.ts';
 import {
   mayNameLog,
   namesLog,
@@ -36,6 +36,8 @@ const MAX_PARSED_BYTES = 32 << 20;
 interface FilterOptions extends LogFilter {
   /** Whether records pass without a match of `grep`, because the caller searches them. */
   readonly defersSearch?: boolean;
+  /** If set, a server that has no log is left out with a note. A stored filter may outlive a name. */
+  readonly onUnknownServer?: (note: string) => void;
 }
 
 /** Runs `use` with a compiled filter. Rejects with {@link CannotAnswer} for a bad pattern or an unknown server. */
@@ -52,8 +54,14 @@ export async function withFilter<Result>(
     const counted = options.counted && (await countedRecords(options.counted.id, snapshot));
     const uris = logs.map(({ log }) => log.uri);
     const isKnown = (name: string): boolean => logs.some((log) => hasLabelIn([name], log, snapshot));
+    const servers = withPodNames(options.servers, isKnown);
+    const unknown = servers.filter((name) => logsOfServer(name, logs, snapshot).length === 0);
+    for (const name of unknown) {
+      if (!options.onUnknownServer) throw new CannotAnswer(unknownServerText(name, logs, snapshot));
+      options.onUnknownServer(t('The filter for {0} is ignored, because no log has that name.', name));
+    }
     const named = {
-      servers: withPodNames(options.servers, isKnown),
+      servers: servers.filter((name) => !unknown.includes(name)),
       notServers: withPodNames(options.notServers, isKnown),
       logs: withSplitLogs(options.logs, uris),
       notLogs: withSplitLogs(options.notLogs, uris),

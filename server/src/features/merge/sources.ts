@@ -1,5 +1,4 @@
 import { t } from '@vscode/l10n';
-import { CannotAnswer } from '../../correlation/pivot.ts';
 import { folderOwnerOf } from '../../files/genericFolder.ts';
 import { isFromOtherProgram, type LogFile, readingProblem } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
@@ -16,6 +15,7 @@ import { timeNotes } from '../../workspace/clocks/timeDoubts.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import { type Copies, copiesAmong, distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
+import { nodeOfPodLog } from '../../workspace/nodes/stated.ts';
 import { syslogHostOf } from '../../workspace/nodes/syslogHost.ts';
 import { originOf, processName } from '../../workspace/origin.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
@@ -152,14 +152,16 @@ export const hasLabelIn = (labels: readonly string[], dated: DatedLog, snapshot:
   [
     serverLabel(dated, snapshot),
     folderLabel(dated, snapshot),
+    ...(dated.node ? [dated.node] : []),
     ...foldersOf(dated, snapshot),
     ...gcAliasesOf(dated, snapshot),
   ].some((label) => labels.includes(label));
 
-/** Finds the logs of a server, host or client, by myid, name or address. Throws {@link CannotAnswer} if it has none. */
+/** Finds the logs of a server, host or client, by myid, name or address. */
 export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: Snapshot): DatedLog[] {
-  const found = logs.filter((dated) => {
-    const { myid, aliases = [], addresses = [] } = serverOf(dated, snapshot) ?? {};
+  return logs.filter((dated) => {
+    const server = serverOf(dated, snapshot);
+    const { myid, aliases = [], addresses = [] } = server ?? {};
     const programs = dated.program
       ? withCopies(dated.log, snapshot).map(({ uri }) => originOf(uri, snapshot).program)
       : [];
@@ -182,12 +184,15 @@ export function logsOfServer(name: string, logs: readonly DatedLog[], snapshot: 
       ),
       client?.id,
       client?.name,
+      // A node of Kubernetes stands for its pods, apart from the servers.
+      server?.logs.length ? undefined : nodeOfPodLog(dated.log.path),
       ...gcAliasesOf(dated, snapshot),
     ].some((known) => known?.toLowerCase() === name.toLowerCase());
   });
-  if (found.length > 0) return found;
+}
+
+/** Says that a name selects no log, and which names do. */
+export function unknownServerText(name: string, logs: readonly DatedLog[], snapshot: Snapshot): string {
   const labels = new Set(logs.map((dated) => serverLabel(dated, snapshot)).filter(Boolean));
-  throw new CannotAnswer(
-    t('No log belongs to server {0}. Servers: {1}.', name, [...labels].join(', ') || '-'),
-  );
+  return t('No log belongs to server {0}. Servers: {1}.', name, [...labels].join(', ') || '-');
 }

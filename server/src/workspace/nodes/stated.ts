@@ -33,6 +33,16 @@ export const podOfFolder = (name: string): string | undefined => POD_FOLDER.exec
 
 const withSlashes = (path: string): string => path.replaceAll(sep, '/');
 
+/** Returns the node whose folder has the kubelet's log of a pod: `worker-1` for `worker-1/var/log/pods/…`. */
+export function nodeOfPodLog(path = ''): string | undefined {
+  const slashed = withSlashes(path);
+  const match = POD_FOLDER.exec(slashed) ?? POD_LINK.exec(slashed);
+  if (!match) return undefined;
+  const folder = path.slice(0, match.index);
+  const isKubeletFolder = /[/\\](?:pods|containers)$/.test(folder);
+  return folderOwnerOf(isKubeletFolder ? folder : folder + sep + 'pods') || undefined;
+}
+
 const inContainerPath = cachedByText((path): Stated => {
   const slashed = withSlashes(path);
   const [, pod, container] = POD_FOLDER.exec(slashed) ?? POD_LINK.exec(slashed) ?? [];
