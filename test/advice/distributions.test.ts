@@ -92,7 +92,7 @@ describe('advice for a distribution', () => {
     };
     assert.match(
       await adviceFor('data-damaged/transaction-log', files),
-      /kubectl -n prod exec POD_NAME -- tar .*\nCompare.*\n.*no Mode.*\nStart any other.*\n.*have a quorum.*\n\[data\] .* annotate pod zk-0 strimzi\.io\/delete-pod-and-pvc=true\n/,
+      /for pod in zk-0 zk-1 zk-2; .* kubectl -n prod exec \$pod -- tar .*\nCompare.*\n.*no Mode.*\nStart any other.*\n.*have a quorum.*\n\[data\] .* annotate pod zk-0 strimzi\.io\/delete-pod-and-pvc=true\n/,
     );
   });
 

@@ -31,7 +31,9 @@ export function checkDataSafety(id: string, steps: readonly Step[] = []): void {
     /^Before you stop anything, copy version-2 .* from (?:all servers|the server) to another machine/,
   );
   const comparison = indexOf(/^(?:Compare the copies|Read the copy), and note the znodes/);
-  const volumeCheck = indexOf(/^Check that the data is on a persistent volume.* first copy .* and compare /);
+  const volumeCheck = indexOf(
+    /^(?:Check that the data is on a persistent volume.* first|No pod has a PVC.* First) copy .* and compare /,
+  );
   for (const [index, text] of texts.entries()) {
     if (copy >= 0 && copy < comparison && comparison < index) break;
     const isUnsafe =

@@ -1,7 +1,7 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
 import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
 import { type Deployment, deploymentOf } from './deployment.ts';
-import { commandFromOutside } from './pods.ts';
+import { fromOutside } from './pods.ts';
 import { withSafeStarts } from './safeStarts.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
 
@@ -20,7 +20,7 @@ export async function advise(
   const immediate = all.filter(({ needsNewLogs }) => !needsNewLogs);
   const wanted = immediate.length > 0 && cluster.coverage.isSparse ? immediate : all;
   const steps = withCollectCommand(withSafeStarts(wanted, deployment), deployment).map((step) =>
-    toProtocolStep({ ...step, command: commandFromOutside(step, deployment) }, deployment),
+    toProtocolStep(fromOutside(step, deployment), deployment),
   );
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
 }

@@ -1,21 +1,31 @@
 import { t } from '@vscode/l10n';
 import { splitAddress } from '../facts/sessions/attempts.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
+import type { PodName } from '../zookeeper/kubernetes/podNames.ts';
 import type { Deployment } from './deployment.ts';
 import { verifyLogsAreClean } from './inspect.ts';
+import { inPod } from './pods.ts';
 import { restartIfChanged } from './restart.ts';
 import { settingName } from './settings.ts';
 import { fourLetterCommand, hostArg } from './shell.ts';
 import { type AdviceStep, flatSteps, type Steps } from './step.ts';
 
 /** Returns the advice to send `srvr` from the client's host. Every version allows that command by default. */
-export function sendSrvrFromClient(address: string | undefined): AdviceStep {
+export function sendSrvrFromClient(address: string | undefined, pod?: PodName): AdviceStep {
   const { host, port } = splitAddress(address ?? '');
+  const command = fourLetterCommand('srvr', hostArg(host), port);
+  if (pod)
+    return {
+      text: t(
+        "From the client's pod, send srvr to each address of the connect string. A server that is serving answers with its Mode.",
+      ),
+      command: command && inPod(command, pod),
+    };
   return {
     text: t(
       "From the client's host, send srvr to each address of the connect string. A server that is serving answers with its Mode.",
     ),
-    command: fourLetterCommand('srvr', hostArg(host), port),
+    command,
   };
 }
 

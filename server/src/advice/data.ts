@@ -1,6 +1,7 @@
 // The steps of the procedure for data. `dataPlan.ts` puts them in order.
 import { t } from '@vscode/l10n';
 import type { Server } from '../facts/cluster.ts';
+import { formatNameList } from '../facts/names.ts';
 import { isTemporary } from '../facts/setup/directories.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import {
@@ -14,6 +15,7 @@ import {
   type DeployedServer,
   type Targets,
 } from './deployment.ts';
+import { dataClaimsOf, forEachPod, hasClaimedVolumes, isPodDown, lacksClaims } from './pods.ts';
 import { podCommand } from './restart.ts';
 import { joinCommands, nameArg, pathArg, shell, windowsPathArg } from './shell.ts';
 import { sentences, type AdviceStep } from './step.ts';
@@ -68,10 +70,7 @@ export function copyData(deployment: Deployment, changed: readonly string[]): Ad
         formatTargets(deployment, 'all'),
       ),
       former.length > 0 && t('Include the former {0}.', former.map(quoteLog).join(t(', '))),
-      runsIn === 'pod' &&
-        t(
-          'Copy it out of each running pod, because its volume may not be persistent. If a pod is down, mount its PVC in another.',
-        ),
+      runsIn === 'pod' && howToCopyFromPods(deployment),
       runsIn === 'container' && t('Use docker cp, because the data may not be on a volume.'),
       deployment.members.some(({ hasEarlierDirectories }) => hasEarlierDirectories) &&
         t('The paths are those of the last successful start.'),
@@ -82,9 +81,12 @@ export function copyData(deployment: Deployment, changed: readonly string[]): Ad
         ' ',
       )}`;
       const namespace = member.launcher?.kind === 'pod' ? nameArg(member.launcher.namespace) : undefined;
-      return runsIn === 'pod'
-        ? shell`kubectl -n ${namespace} exec POD_NAME -- ${tar} > POD_NAME-$(date +%s).tar`
-        : shell`${tar} | ssh OTHER_HOST "cat > $(hostname)-$(date +%s).tar"`;
+      if (runsIn !== 'pod') return shell`${tar} | ssh OTHER_HOST "cat > $(hostname)-$(date +%s).tar"`;
+      const running = deployment.members.filter((other) => !isPodDown(other));
+      const copy = shell`kubectl -n ${namespace} exec POD_NAME -- ${tar} > POD_NAME-$(date +%s).tar`;
+      if (!copy || running.length === 0) return undefined;
+      // One log of an ensemble may not name the other pods.
+      return deployment.members.length > 1 || isStandalone(deployment) ? forEachPod(copy, running) : copy;
     }),
     powershell: commonValue(
       deployment,
@@ -94,6 +96,21 @@ export function copyData(deployment: Deployment, changed: readonly string[]): Ad
     ),
     servers: serversOf(deployment.members),
   };
+}
+
+function howToCopyFromPods(deployment: Deployment): string {
+  if (lacksClaims(deployment)) return t('No pod has a PVC, so the data may be deleted with its pod.');
+  if (!hasClaimedVolumes(deployment))
+    return t(
+      'Copy it out of each running pod, because its volume may not be persistent. If a pod is down, mount its PVC in another.',
+    );
+  const down = deployment.members.filter(isPodDown);
+  if (down.length === 0) return t('If a pod is down, mount its PVC in another.');
+  return t(
+    'No container runs for {0}, so mount the PVC {1} in another pod on the same node, and copy all of it.',
+    formatTargets(deployment, serversOf(down)),
+    formatNameList(down.flatMap((member) => dataClaimsOf(member, deployment))),
+  );
 }
 
 /** The command that reads and compares the copies in a folder. */
@@ -136,18 +153,18 @@ export const compareAgain = (
 });
 
 /** Puts the data that the operator chose in the place of data that was moved aside. */
-export function putChosenData(deployment: Deployment): AdviceStep {
-  const isAlone = isStandalone(deployment);
+export function putChosenData(deployment: Deployment, isFromBackup = isStandalone(deployment)): AdviceStep {
   return {
     text: sentences(
-      isAlone
+      isFromBackup
         ? t('Put the backup in its place, with the same owner.')
         : t('On those servers, copy the chosen data into its place, with the same owner.'),
       t('Writes that it lacks are lost.'),
     ),
     command: commonValue(deployment, 'all', (member) => {
       const folders = directoriesOf(member).map((directory) => fileIn(directory, 'version-2'));
-      if (!isAlone) return shell`ssh CHOSEN_HOST "tar cf - ${joinCommands(folders, ' ')}" | tar xpf - -C /`;
+      if (!isFromBackup)
+        return shell`ssh CHOSEN_HOST "tar cf - ${joinCommands(folders, ' ')}" | tar xpf - -C /`;
       const sources = ['BACKUP_OF_DATA_DIR', 'BACKUP_OF_DATA_LOG_DIR'];
       return joinCommands(
         folders.map((folder, index) => shell`cp -a ${sources[index]}/version-2/. ${folder}`),

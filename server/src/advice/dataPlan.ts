@@ -190,24 +190,28 @@ interface RestoreOptions {
   readonly lastResort?: string | undefined;
   /** Set if any server may have the only right data. No command that moves data is then offered for pasting. */
   readonly isDisputed?: true;
+  /** Set if no server has the data to keep as it is. */
+  readonly needsBackup?: true;
 }
 
 /** Gives all servers the data that the operator chooses. One that kept other data could win the election. */
 export function restore(
   deployment: Deployment,
   opening: Opening,
-  { condition, lastResort, isDisputed }: RestoreOptions = {},
+  { condition, lastResort, isDisputed, needsBackup }: RestoreOptions = {},
 ): Steps {
   const servers = serversOf(deployment.members);
   const folders = dataFolders(deployment);
-  const isAlone = isStandalone(deployment);
-  const choice = isAlone
+  const isFromBackup = needsBackup ?? isStandalone(deployment);
+  const choice = isFromBackup
     ? t('Go on only with a backup that has the data to keep.')
     : t('Choose the server that has the data to keep, or else a backup that you compared too.');
   const move = {
     ...moveAside(deployment, servers),
-    text: isAlone
-      ? t('Move {0} aside.', folders)
+    text: isFromBackup
+      ? needsBackup
+        ? t('Move {0} on {1} aside.', folders, t('all servers'))
+        : t('Move {0} aside.', folders)
       : t('On every server but the chosen one, move {0} aside.', folders),
     // Only the operator knows which servers these are.
     servers: undefined,
@@ -218,11 +222,17 @@ export function restore(
     [
       condition,
       {
-        text: sentences(choice, !isAlone && t('A backup replaces the data of every server.'), lastResort),
-        ...(isAlone && readCopies('BACKUP_FOLDER')),
+        text: sentences(
+          choice,
+          !isStandalone(deployment) && t('A backup replaces the data of every server.'),
+          lastResort,
+        ),
+        ...(isFromBackup && readCopies('BACKUP_FOLDER')),
       },
       stop(deployment, 'all'),
-      [move, putChosenData(deployment)].map((step) => (hasCommands ? step : { ...step, ...NO_COMMAND })),
+      [move, putChosenData(deployment, isFromBackup)].map((step) =>
+        hasCommands ? step : { ...step, ...NO_COMMAND },
+      ),
       leaveTemporaryFolder(deployment, servers),
       // All have the same data by now, so a server with the only copy may join.
       { ...start(deployment, 'all', restartClients()), isStart: false },

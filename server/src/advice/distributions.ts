@@ -25,6 +25,10 @@ export interface Distribution {
   /** Otherwise, the field that takes -Xmx, if that is not `jvmOptions`. */
   readonly heapOptions?: string;
   readonly jvmOptions?: string;
+  /** The field that sets the log level, if that is ERROR by default. */
+  readonly logLevel?: string;
+  /** Where the data is, unless a log or zoo.cfg says otherwise. */
+  readonly dataDir?: string;
   /** Set if zkServer.sh and zkCleanup.sh are missing, or would not find the server's configuration. */
   readonly lacksScripts?: true;
   /** Set if the server does not create a missing version-2 folder. */
@@ -102,6 +106,8 @@ export const DISTRIBUTIONS: readonly Distribution[] = [
     mayMountConfig: true,
     heapSize: 'heapSize',
     jvmOptions: 'jvmFlags',
+    logLevel: 'logLevel',
+    dataDir: '/bitnami/zookeeper/data',
   },
   {
     name: 'Bitnami image',

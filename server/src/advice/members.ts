@@ -74,7 +74,7 @@ export function addMember(deployment: Deployment, servers: readonly Server[], id
       t(
         'If the id is right, add server.{0} to {1} on all servers instead.',
         id,
-        distributionIn(deployment, servers).source?.() ?? 'zoo.cfg',
+        distributionIn(deployment, servers).source ? configName(deployment, servers) : 'zoo.cfg',
       ),
       dynamic === undefined && withReconfig,
     ),

@@ -3,15 +3,18 @@ import { t } from '@vscode/l10n';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { eventsMiss, hasEventList, outlivesEvents } from '../facts/gaps/kubernetesGaps.ts';
 import { type KnownPod, serverContainerOf } from '../facts/kubernetes/pods.ts';
-import { formatServerList, serverName } from '../facts/names.ts';
+import { formatNameList, formatServerList, serverName } from '../facts/names.ts';
 import { peerReportOf, type ServerOutage } from '../facts/outages/outages.ts';
-import { type Deployment, membersIn } from './deployment.ts';
+import type { Launcher } from '../facts/setup/installation.ts';
+import { type DeployedServer, type Deployment, distributionIn, membersIn } from './deployment.ts';
 import { kubectl, nameArg, shell } from './shell.ts';
-import type { AdviceStep, Steps } from './step.ts';
+import { type AdviceStep, sentences, type Steps } from './step.ts';
+
+type PodLauncher = Extract<Launcher, { kind: 'pod' }>;
 
 /** Commands about a running server, its network or its volumes. Others are for a node, or a stopped server. */
 const RUNS_IN_POD =
-  /^(?:printf|timeout|curl|ss|getent|ping|ip|keytool|df|du|namei|jstack|jcmd|jmap|zkCli\.sh|zkCleanup\.sh) /;
+  /^(?:cat|printf|timeout|curl|ss|getent|ping|ip|keytool|df|du|namei|jstack|jcmd|jmap|zkCli\.sh|zkCleanup\.sh) /;
 
 /** Makes a command run inside a pod. Without a name, it has a placeholder. */
 export function inPod(
@@ -23,38 +26,78 @@ export function inPod(
   return `${kubectl(namespace)} exec ${target} -- ${inner}`;
 }
 
-/** Returns the command of a step, as it is typed outside the cluster. */
-export function commandFromOutside(
-  { command, servers = [] }: AdviceStep,
-  deployment: Deployment,
-): string | undefined {
-  const pods = membersIn(deployment, servers).flatMap(({ launcher }) =>
-    launcher?.kind === 'pod' ? launcher : [],
-  );
-  if (!command || !pods[0]) return command;
-  const pod = { ...pods[0], ...(servers.length > 1 && { name: undefined }) };
+const podsAmong = (members: readonly DeployedServer[]): PodLauncher[] =>
+  members.flatMap(({ launcher }) => (launcher?.kind === 'pod' ? launcher : []));
+
+/** Repeats a command that has `POD_NAME` for each pod. It keeps the placeholder if a name is unknown. */
+export function forEachPod(command: string, members: readonly DeployedServer[]): string {
+  const names = podsAmong(members).flatMap(({ name }) => nameArg(name) ?? []);
+  if (!names[0] || names.length < members.length) return command;
+  if (names.length === 1) return command.replaceAll('POD_NAME', names[0]);
+  return `for pod in ${names.join(' ')}; do echo $pod; ${command.replaceAll('POD_NAME', () => '$pod')}; done`;
+}
+
+/** Gives a step the command that is typed outside the cluster. */
+export function fromOutside(step: AdviceStep, deployment: Deployment): AdviceStep {
+  const { command, servers = [] } = step;
+  const members = membersIn(deployment, servers);
+  const [pod] = podsAmong(members);
+  if (!command || !pod) return step;
+  if (RUNS_IN_POD.test(command))
+    return { ...step, command: forEachPod(inPod(command, { ...pod, name: undefined }), members) };
   // Images of ZooKeeper have no tcpdump. A debug container shares the pod's network.
   if (/^tcpdump [^|;&]*$/.test(command))
-    return `${kubectl(pod.namespace)} debug -it ${nameArg(pod.name) ?? 'POD_NAME'} --image=IMAGE_WITH_TCPDUMP -- ${command}`;
-  return RUNS_IN_POD.test(command) ? inPod(command, pod) : command;
+    return forFirstPod(
+      step,
+      `${kubectl(pod.namespace)} debug -it POD_NAME --image=IMAGE_WITH_TCPDUMP -- ${command}`,
+      members,
+    );
+  // Only the operator knows which pod comes first, if a state or the data is in doubt.
+  const isOrderKnown = members.every(
+    ({ state, data }) => state !== 'unknown' && !data?.loss && !data?.isStale,
+  );
+  return step.isStart && members.length > 1 && isOrderKnown ? forFirstPod(step, command, members) : step;
+}
+
+/** Fills in the first pod, for a command that must not run in a loop. */
+function forFirstPod(step: AdviceStep, template: string, members: readonly DeployedServer[]): AdviceStep {
+  const command = forEachPod(template, members.slice(0, 1));
+  const others = podsAmong(members.slice(1)).flatMap(({ name }) => nameArg(name) ?? []);
+  const hint =
+    command !== template && others.length > 0 && t('Repeat the command for {0}.', formatNameList(others));
+  return { ...step, text: sentences(step.text, hint), command };
+}
+
+/** Lists the PersistentVolumeClaims that hold a server's data. Empty unless they are known to hold all of it. */
+export function dataClaimsOf({ launcher }: DeployedServer, deployment: Deployment): string[] {
+  const claims = (launcher?.kind === 'pod' && launcher.claims) || [];
+  const logged = deployment.members.flatMap(({ dataDir, dataLogDir }) =>
+    dataDir ? [dataDir, dataLogDir ?? dataDir] : [],
+  );
+  const folders = logged.length > 0 ? logged : [distributionIn(deployment, 'all').dataDir];
+  const isClaimed = folders.every((folder) => claims.some(({ path }) => `${folder}/`.startsWith(`${path}/`)));
+  return isClaimed ? [...new Set(claims.map(({ name }) => name))] : [];
 }
 
 /** Whether every described pod has all its data on a PersistentVolumeClaim. */
-export function hasClaimedVolumes({ members }: Deployment): boolean {
-  const folders = members.flatMap(({ dataDir, dataLogDir }) =>
-    dataDir ? [dataDir, dataLogDir ?? dataDir] : [],
-  );
-  const mounts = members.flatMap(({ launcher }) =>
-    launcher?.kind === 'pod' && launcher.claimedPaths ? [launcher.claimedPaths] : [],
-  );
-  return (
-    folders.length > 0 &&
-    mounts.length > 0 &&
-    mounts.every((paths) =>
-      folders.every((folder) => paths.some((path) => `${folder}/`.startsWith(`${path}/`))),
-    )
-  );
+export function hasClaimedVolumes(deployment: Deployment): boolean {
+  const described = deployment.members.filter(({ launcher }) => launcher?.kind === 'pod' && launcher.claims);
+  return described.length > 0 && described.every((member) => dataClaimsOf(member, deployment).length > 0);
 }
+
+/** Whether the pods are described, and none has a PersistentVolumeClaim. */
+export const lacksClaims = ({ members }: Deployment): boolean =>
+  members.length > 0 &&
+  members.every(({ launcher }) => launcher?.kind === 'pod' && launcher.claims?.length === 0);
+
+export const isPodDown = ({ launcher }: DeployedServer): boolean =>
+  launcher?.kind === 'pod' && launcher.isDown === true;
+
+/** Builds the step that shows whether the servers' pods run, and whether their Service leads to them. */
+export const listPods = ({ members }: Deployment): AdviceStep => ({
+  text: t("Check that ZooKeeper's pods are Ready, and that its Service lists them."),
+  command: `${kubectl(podsAmong(members)[0]?.namespace)} get pods,endpointslices`,
+});
 
 /** Asks for what shows why a server's container ended, as far as that is missing and can still exist. */
 export function askWhyPodEnded(outage: ServerOutage, pod: KnownPod, cluster: Cluster): Steps {
@@ -107,9 +150,4 @@ export const findWhoDeleted = (servers: readonly Server[]): Steps => [
 export const spreadPods = (): string =>
   t(
     'Check that each server has a node of its own, and that a PodDisruptionBudget has maxUnavailable: 1. A drain then keeps the quorum.',
-  );
-
-export const undoRollout = (): string =>
-  t(
-    'The failure began with a rollout, so undo or correct what that changed. kubectl rollout undo does not restore a ConfigMap or Secret. Delete no pod that still runs: it may fail in the same way.',
   );

@@ -14,6 +14,7 @@ import {
   type DeployedServer,
   type Targets,
 } from './deployment.ts';
+import { hasClaimedVolumes } from './pods.ts';
 import { fourLetterCommand, hostArg, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type Steps } from './step.ts';
 
@@ -83,6 +84,20 @@ export function restartIfStillOut(
   ];
 }
 
+/** Advises applying a change of the pods' definition, after which Kubernetes restarts them by itself. */
+export const applyToPods = (deployment: Deployment, servers: readonly Server[]): Steps => [
+  seemsSafe(deployment, servers) && checkOtherVoters(deployment, servers),
+  {
+    text: t(
+      'Apply the change. Kubernetes then replaces the pods in turn, which is an outage if no voter can be spared. Delete only a pod that keeps failing with the old values.',
+    ),
+    isStart: true,
+    risk: 'outage',
+    servers,
+  },
+  t('It worked if the restart count stops rising.'),
+];
+
 /** Advises stopping servers together, before their files are touched. */
 export function stop(deployment: Deployment, targets: Targets): AdviceStep {
   const members = membersIn(deployment, targets);
@@ -130,8 +145,11 @@ function methodText(deployment: Deployment, targets: Targets, verb: Verb): strin
     runsIn &&
     {
       start: t('For that, apply the saved StatefulSet, or start the operator.'),
-      stop: t(
-        'For that, stop any operator, save any StatefulSet and delete it with --cascade=orphan, and then delete the pod. Work on the files from a pod that mounts its PVC. If it has none, create one and fill it from your copy.',
+      stop: sentences(
+        t(
+          'For that, stop any operator, save any StatefulSet and delete it with --cascade=orphan, and then delete the pod. Work on the files from a pod that mounts its PVC.',
+        ),
+        !hasClaimedVolumes(deployment) && t('If it has none, create one and fill it from your copy.'),
       ),
       restart: undefined,
     }[verb]

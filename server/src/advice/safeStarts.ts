@@ -14,7 +14,7 @@ import {
   membersIn,
   serversOf,
 } from './deployment.ts';
-import { hasClaimedVolumes } from './pods.ts';
+import { hasClaimedVolumes, lacksClaims } from './pods.ts';
 import { start } from './restart.ts';
 import { type AdviceStep, flatSteps, sentences, type Steps } from './step.ts';
 
@@ -168,10 +168,15 @@ function withVolumeCheck(steps: readonly AdviceStep[], deployment: Deployment): 
   if (!steps.some(mayRestart) || steps.some(({ isComparison }) => isComparison)) return steps;
   // Any edit of a pod's definition replaces the pod. Such steps have no command.
   const index = steps.findIndex((step) => mayRestart(step) || (runsIn === 'pod' && !step.command));
-  const text = t(
-    'Check that the data is on a persistent volume, or it is deleted with the {0}. If it is not, first copy {1} out of each, and compare Zxid and Node count before and after.',
-    runsIn === 'pod' ? 'pod' : t('container'),
-    dataFolders(deployment),
-  );
+  const text = lacksClaims(deployment)
+    ? t(
+        'No pod has a PVC, so the data may be deleted with its pod. First copy {0} out of each, and compare Zxid and Node count before and after.',
+        dataFolders(deployment),
+      )
+    : t(
+        'Check that the data is on a persistent volume, or it is deleted with the {0}. If it is not, first copy {1} out of each, and compare Zxid and Node count before and after.',
+        runsIn === 'pod' ? 'pod' : t('container'),
+        dataFolders(deployment),
+      );
   return steps.toSpliced(index, 0, { text });
 }

@@ -8,6 +8,7 @@ import { earlierRuns, hasFailedToStart, hasLongLastRun, pendingStart } from '../
 import { isStuck } from '../facts/outages/stuck.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
 import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
+import { cachedAsync } from '../log/cached.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
@@ -231,7 +232,9 @@ export async function diagnoseDisruption(
 }
 
 /** Finds the problems that caused no outage, in time order. */
-export async function diagnoseProblems(cluster: Cluster): Promise<Diagnosed<ProblemFinding>[]> {
+export const problemsOf = cachedAsync(diagnoseProblems);
+
+async function diagnoseProblems(cluster: Cluster): Promise<Diagnosed<ProblemFinding>[]> {
   const problems: Diagnosed<ProblemFinding>[] = [];
   for (const rule of rules)
     for (const problem of (await askRule(rule, cluster, () => rule.problems?.(cluster))) ?? []) {

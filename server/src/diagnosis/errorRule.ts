@@ -1,6 +1,9 @@
 import { t } from '@vscode/l10n';
 import { directoryNames } from '../advice/data.ts';
 import type { Deployment } from '../advice/deployment.ts';
+import { crashLoopStartOf } from '../facts/kubernetes/crashLoops.ts';
+import { podOf, serverContainerOf } from '../facts/kubernetes/pods.ts';
+import { instant } from '../log/instant.ts';
 import { type Failure, statesFailure } from '../zookeeper/exceptions/failure.ts';
 import { isInFile, quotedLine, type RawLine } from '../facts/attachments/attachments.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
@@ -135,20 +138,23 @@ export async function consoleProblems(
     const texts = line && (await describe({ reason: line.text, name, cluster }));
     if (!texts) continue;
     const loggedAt = parseLineTime(line, output, cluster) ?? server?.periods.at(-1)?.to ?? cluster.span?.to;
-    const at = loggedAt ?? modified;
+    const loopStart = server && crashLoopStartOf(server, cluster);
+    const lastStart = loopStart && serverContainerOf(podOf(server, cluster)?.described)?.startedAt;
+    const at = lastStart ? instant(lastStart) : (loggedAt ?? modified);
     const title = t('{server} {did}', { server: name, did: texts.verbPhrase });
     const evidence: Evidence | undefined = quotedLine(line, title, { server });
     problems.push({
       certainty: isAboutZooKeeper ? 'proven' : 'likely',
       servers: server ? [server] : [],
       label: texts.label,
+      whyDown: title,
       fix: texts.fix,
       sentences: [
         serverSentence(name, texts.verbPhrase),
         describeError(line.text),
-        loggedAt === undefined && isInFile(line) && t('The time shown is that of the file.'),
+        !loopStart && loggedAt === undefined && isInFile(line) && t('The time shown is that of the file.'),
       ],
-      from: at,
+      from: instant(Math.min(at, loopStart ?? at)),
       to: at,
       count: 1,
       evidence: [evidence],

@@ -1,9 +1,8 @@
 // Adjusts the findings about servers in pods to what Kubernetes shows, so that no other rule has to know it.
 import { t } from '@vscode/l10n';
-import { inPod, undoRollout } from '../advice/pods.ts';
 import { sentences } from '../advice/step.ts';
 import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
-import { podOf, serverContainerOf, serverPodsOf } from '../facts/kubernetes/pods.ts';
+import { podOf, runsInKubernetes, serverContainerOf } from '../facts/kubernetes/pods.ts';
 import {
   evidenceOfReport,
   isNotable,
@@ -11,7 +10,6 @@ import {
   reportSentence,
   reportsOfPod,
 } from '../facts/kubernetes/reports.ts';
-import { wasRolledOut } from '../facts/kubernetes/rollouts.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import { serverName } from '../facts/names.ts';
 import { MINUTE_MS } from '../protocol/units.ts';
@@ -30,7 +28,7 @@ export function inKubernetes(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): readonly DiagnosedOutage[] {
-  if (serverPodsOf(cluster).size === 0) return outages;
+  if (!runsInKubernetes(cluster)) return outages;
   const lacksPod = outages.some(({ joinFailure }) => joinFailure?.id === podNotStarted.id);
   const adjusted = outages.map((outage) => {
     const { joinFailure, ...rest } = outage;
@@ -38,7 +36,7 @@ export function inKubernetes(
     if (lacksPod && !outage.isOwnFault && joinFailure && isNetworkFault(joinFailure)) return rest;
     const leader = isLossOfContact(outage.cause) ? leaderLinkOf(outage, cluster).leader : undefined;
     const ends = [...new Set([outage.server, leader ?? outage.server])];
-    return afterRollout(withNearReport(withCpuDoubt(outage, ends, cluster), ends, cluster), cluster);
+    return withNearReport(withCpuDoubt(outage, ends, cluster), ends, cluster);
   });
   return adjusted.map((outage) => withSameTimeout(outage, adjusted, cluster));
 }
@@ -57,11 +55,11 @@ function withCpuDoubt(outage: DiagnosedOutage, ends: readonly Server[], cluster:
       const limit = serverContainerOf(pod?.described)?.cpuLimit;
       const wasResized = reportsOfPod(pod, cluster).some(({ event }) => event.reason.startsWith('Resize'));
       const cores = limit ? coresOf(limit) : Infinity;
-      return pod && (cores < 1 || wasResized || !pod.described) ? { server, pod, limit, cores } : [];
+      return pod && (cores < 1 || wasResized || !pod.described) ? { server, limit, cores } : [];
     })
     .sort((a, b) => a.cores - b.cores || 0);
   if (!tightest) return outage;
-  const { server, pod, limit } = tightest;
+  const { server, limit } = tightest;
   const verbPhrase = ends[1]
     ? t('lost contact with {0} (both sides timed out)', serverName(ends[1]))
     : t('lost contact with its followers (both sides timed out)');
@@ -69,10 +67,8 @@ function withCpuDoubt(outage: DiagnosedOutage, ends: readonly Server[], cluster:
     text: t(
       'Check whether the container was throttled: compare nr_throttled with nr_periods. If so, raise its CPU limit.',
     ),
-    command: inPod(
-      'cat /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat',
-      limit ? pod : { ...pod, name: undefined },
-    ),
+    command: 'cat /sys/fs/cgroup/cpu.stat /sys/fs/cgroup/cpu/cpu.stat',
+    servers: limit ? [server] : ends,
   };
   const guess = {
     label: t('Timeout'),
@@ -136,23 +132,4 @@ function withNearReport(outage: DiagnosedOutage, ends: readonly Server[], cluste
     ...outage,
     cause: { ...cause, detail: sentences(cause.detail, reportSentence(report)), evidence },
   };
-}
-
-/** Puts undoing a rollout first, if a server cannot start and a pod of that rollout has never served. */
-function afterRollout(outage: DiagnosedOutage, cluster: Cluster): DiagnosedOutage {
-  const { joinFailure, isOpen, from, isOwnFault } = outage;
-  const isStuck = (server: Server): boolean => {
-    const last = server.periods.findLast(isServing);
-    return (
-      last !== undefined &&
-      last !== server.periods.at(-1) &&
-      wasRolledOut(server, last.to, Math.min(last.to, from), cluster)
-    );
-  };
-  if (!isOpen || !isOwnFault || !joinFailure || !cluster.members.some(isStuck)) return outage;
-  const fix: typeof joinFailure.fix = (deployment, servers) => [
-    undoRollout(),
-    joinFailure.fix(deployment, servers),
-  ];
-  return { ...outage, joinFailure: { ...joinFailure, fix } };
 }

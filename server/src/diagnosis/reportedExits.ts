@@ -5,8 +5,9 @@ import type { EndReport } from '../facts/ends/endReport.ts';
 import { endReports, coincidesWithLogEnd, timeOfReport, reportedEndOf } from '../facts/ends/reportedEnds.ts';
 import type { Evidence } from '../facts/evidence.ts';
 import { evidenceOfReport } from '../facts/kubernetes/reports.ts';
-import { serverName } from '../facts/names.ts';
+import { formatServerList, serverName } from '../facts/names.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
+import { quietServersOf } from '../facts/setup/quietServers.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { serverSentence } from './errorRule.ts';
 import type { Finding, Guess, ProblemFinding, Rule } from './rule.ts';
@@ -66,7 +67,11 @@ export function fromEndReports(
         (report) => report.how === how && (report.isAboutZooKeeper || coincidesWithLogEnd(report)),
       );
       const problems: ProblemFinding[] = [];
-      for (const serverReports of listsBy(reports, ({ server, pod }) => server?.node ?? pod?.name).values()) {
+      // No outage joins the ends of quiet servers, so they are one problem.
+      const quiet = quietServersOf(cluster);
+      const keyOf = ({ server, pod }: EndReport): unknown =>
+        server && pod && quiet.includes(server) ? quiet : (server?.node ?? pod?.name);
+      for (const serverReports of listsBy(reports, keyOf).values()) {
         const times = (await Promise.all(serverReports.map((report) => timeOfReport(report, cluster)))).sort(
           (a, b) => a - b,
         );
@@ -79,21 +84,25 @@ export function fromEndReports(
         ];
         if (!report || from === undefined || to === undefined) continue;
         const { server, pod, isInferred } = report;
-        const name = server ? serverName(server) : (pod?.name ?? 'ZooKeeper');
+        const servers = [...new Set(serverReports.flatMap((other) => other.server ?? []))];
+        const name = server ? formatServerList(servers) : (pod?.name ?? 'ZooKeeper');
         const {
           label,
-          verbPhrase,
+          verbPhrase: ofOne,
+          verbPhraseForAll,
           detail,
           fix,
           repair,
           prevention,
           evidence = [],
         } = await describe({ ...report, at: to }, name, cluster);
+        const verbPhrase = servers.length > 1 && verbPhraseForAll ? verbPhraseForAll([]) : ofOne;
         const guess = guessAbout(verbPhrase);
         problems.push({
           certainty: !report.isAboutZooKeeper ? 'possible' : isInferred ? 'likely' : 'proven',
           guess,
-          servers: server ? [server] : [],
+          servers,
+          whyDown: t('{server} {did}', { server: name, did: verbPhrase }),
           ...(!server && pod && { subject: pod.name }),
           label,
           fix,
@@ -105,7 +114,12 @@ export function fromEndReports(
           // Reports within 5 s of each other are about the same exit.
           count: times.filter((at, index) => at - (times[index - 1] ?? -Infinity) > 5_000).length,
           evidence: [
-            ...reportEvidence([report], t('{server} {did}', { server: name, did: verbPhrase })),
+            ...(servers.length > 1 ? serverReports : [report]).flatMap((each) =>
+              reportEvidence(
+                [each],
+                t('{server} {did}', { server: each.server ? serverName(each.server) : name, did: ofOne }),
+              ),
+            ),
             ...evidence,
           ],
         });

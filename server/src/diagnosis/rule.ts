@@ -178,6 +178,8 @@ export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
   readonly variant?: string;
   /** The outage that the client suffered from. Its incident's cause and steps are added to the finding. */
   readonly behind?: KnownOutage;
+  /** True if no log shows why its servers were down. A problem of theirs at that time then adds its cause and steps. */
+  readonly lacksServerLog?: true;
   /** Lines of the client that follow from this cause. A problem of these lines alone is not listed. */
   readonly accountsFor?: readonly LineLocation[];
   /** True if `label` says that the session expired. */
@@ -200,6 +202,8 @@ export interface SharedFinding extends Finding {
 export interface ProblemFinding extends BaseFinding, Interval {
   /** What is wrong. The first sentence is the headline, and a summary adds the second. */
   readonly sentences: Sentences;
+  /** If its servers ended or could not start, the clause that says so to their clients: `server 1 was killed`. */
+  readonly whyDown?: string;
   readonly count: number;
   /** True if only a part of large logs was counted. */
   readonly atLeast?: true;

@@ -4,6 +4,7 @@ import { categoryOf, isUnknownCause } from '../protocol/causeTraits.ts';
 import type { CauseCategory, IncidentCause } from '../protocol/incidents.ts';
 import type { RuleTraits } from './rule.ts';
 import { slowFsync } from './rules/disk/slowFsync.ts';
+import { probeRestart } from './rules/ended/probe.ts';
 import { startFailed } from './rules/ended/startFailed.ts';
 import { stopped } from './rules/ended/stopped.ts';
 import { rules } from './rules/index.ts';
@@ -69,6 +70,8 @@ export const isRetried = ({ id }: Cause): boolean => id === followingError.id;
 export const isSlowFsync = ({ id }: Cause): boolean => id === slowFsync.id;
 
 export const isOnlyProcessEnd = (cause: Cause): boolean => traitsOf(cause).isOnlyProcessEnd === true;
+
+export const isProbeKill = (cause: Cause): boolean => cause.id === probeRestart.id;
 
 /** Whether the server was stopped on purpose. */
 export const isOrderlyStop = ({ id }: Cause): boolean => id === stopped.id;

@@ -31,6 +31,10 @@ export interface Server {
   /** What a line that is missing from its logs proves. */
   readonly coverage: Coverage;
   readonly isObserver?: boolean;
+  /** True if it is in no server list, and so has no vote. */
+  readonly isUnlisted?: boolean;
+  /** True if its pod or host was collected, although no log shows a role. */
+  readonly isCollected?: boolean;
   /**
    * True if it is the only server and its folder is not named like a host, or if notes quote it without a name.
    * Without a myid, it is then called "the server".
@@ -182,7 +186,7 @@ export const isPartlyLogged = ({ coverage }: Pick<Server, 'coverage'>): boolean 
   coverage === 'warnings' || coverage === 'some-lines';
 
 /** Whether a server counts for the quorum. */
-export const isVoter = ({ isObserver }: Server): boolean => isObserver !== true;
+export const isVoter = ({ isObserver, isUnlisted }: Server): boolean => !isObserver && !isUnlisted;
 
 /** Roles that begin within this time come from one election, in ms. */
 const SAME_ELECTION_MS = 1_000;
@@ -207,9 +211,10 @@ export const shortestTimeoutOf = ({ isTimeoutAssumed, timeoutMs, pingMs }: Serve
 export const isAnonymous = ({ myid, hasPlaceholderName = false }: Server): boolean =>
   myid === undefined && hasPlaceholderName;
 
-/** Counts the servers that are known to have logs. */
-export const countServers = ({ servers, coverage }: Cluster): number =>
+/** Counts the servers that are known to have logs, or whose pod or host was collected. */
+export const countServers = ({ members, servers, coverage }: Cluster): number =>
   Math.max(
-    servers.filter((server) => !isAnonymous(server)).length,
+    members.filter((server) => (server.coverage === 'none' ? server.isCollected : !isAnonymous(server)))
+      .length,
     Math.min(1, servers.length + coverage.partial.length),
   );

@@ -10,7 +10,15 @@ import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.t
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
-import { type Cluster, isAnonymous, isPartlyLogged, isVoter, type Server, WITHOUT_LOGS } from './cluster.ts';
+import {
+  type Cluster,
+  isAnonymous,
+  isPartlyLogged,
+  isServing,
+  isVoter,
+  type Server,
+  WITHOUT_LOGS,
+} from './cluster.ts';
 import { withLastSightings, withSharedEnds } from './ends/lastSeen.ts';
 import { withEndsSeenByPeers } from './ends/seenByPeers.ts';
 import { withQuietEnds } from './history/coverage.ts';
@@ -91,6 +99,7 @@ export async function readCluster(
         .filter(({ log }) => coverage.of(log.uri) === 'complete')
         .map((dated) => (dated.log.whole ? { ...dated, log: dated.log.whole } : dated)),
       isObserver: isObserver(member),
+      isUnlisted: isUnlisted(member, troubles, ensemble),
       hasPlaceholderName: isPlaceholder(node.name, node.logs),
       isUnnamed:
         isPlaceholder(node.name, node.logs) ||
@@ -115,7 +124,7 @@ export async function readCluster(
   const unlogged = realMembers
     .filter((member) => !members.includes(member))
     .map(withoutLogs)
-    .filter(({ myid }) => myid !== undefined && !excerptIds.includes(myid));
+    .filter(({ myid, isCollected }) => (myid === undefined ? isCollected : !excerptIds.includes(myid)));
   withLogs.sort((a, b) => (a.myid ?? Infinity) - (b.myid ?? Infinity) || 0);
   const { members: all, followedLeaders } = await inferFromPeers(
     withQuietEnds([...withLogs, ...unlogged], await unloggedEnds(complete, control)),
@@ -151,7 +160,23 @@ const withoutLogs = (member: Member): Server => ({
   myid: member.node.myid,
   hasPlaceholderName: isPlaceholder(member.node.name, member.node.logs),
   isObserver: isObserver(member),
+  isCollected: member.node.collected !== undefined,
 });
+
+/** Whether a server's own list lacks it, and the others serve without naming it. */
+function isUnlisted(
+  { node, periods }: Member,
+  troubles: readonly TroubleMessage[],
+  { members }: Ensemble,
+): boolean {
+  if (periods.some(({ role }) => QUORUM_ROLES.has(role))) return false;
+  if (node.facts.some(({ serverId }) => serverId !== undefined)) return false;
+  const error = `My id ${node.myid} not in the peer list`;
+  return (
+    troubles.some(({ exceptions }) => exceptions.some(({ message }) => message.includes(error))) &&
+    members.some((other) => other.periods.some(isServing))
+  );
+}
 
 function clusterOf(members: readonly Server[], minSize: number, ensemble: Ensemble): Cluster {
   // An excerpt without an id may come from any of the other servers.

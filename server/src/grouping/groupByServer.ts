@@ -12,6 +12,7 @@ import {
 } from './groups.ts';
 import { joinGroups } from './joinGroups.ts';
 import { type Decision, ownerOf } from './ownerOf.ts';
+import { addQuietServers } from './quietServers.ts';
 import { ServerLookup } from './serverLookup.ts';
 import { settleUnidentified } from './unidentified.ts';
 import { correctWrongIds } from './wrongIds.ts';
@@ -58,6 +59,11 @@ export function groupByServer(all: GroupingInput): GroupingResult {
   const groups = joined.filter((group) => !isAnonymous(group) || joined.length === 1);
   for (const { logs } of groups)
     for (const log of logs) reasons.set(log.uri, reasons.get(log.uri) ?? reasonOfServerLog(log));
+  addQuietServers(
+    groups,
+    all.flatMap((file) => file.servers ?? []),
+    hosts,
+  );
   const servers = new ServerLookup(groups, hosts);
   const myidFiles = ofKind('other').filter(
     ({ uri, facts }) => !reasons.has(uri) && valuesOf(facts, 'myid')[0],

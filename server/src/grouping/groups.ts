@@ -31,7 +31,19 @@ export interface CollectedFile {
   /** Set if a server on that host would have the same name, as in a pod. A syslog may know its machine by another. */
   readonly isHostCertain?: boolean;
   readonly isFromClient?: boolean;
+  /** The servers that it shows to exist, as a list of pods does. */
+  readonly servers?: readonly CollectedServer[] | undefined;
   readonly jvm?: JvmEvidence | undefined;
+}
+
+/** A server that the collection shows, whether or not it logged a record. */
+export interface CollectedServer {
+  /** Its pod or host. */
+  readonly host: string;
+  readonly namespace?: string | undefined;
+  readonly myid?: number | undefined;
+  /** The same for all servers of one ensemble: their StatefulSet, or their server list. */
+  readonly set: string;
 }
 
 /** The result of comparing a GC log with the server logs. */
@@ -80,6 +92,7 @@ export interface Group {
   inferredId?: number;
   /** The group's actual myid. Set by the user, or if the id that it states most often is another server's. */
   realId?: number;
+  collected?: CollectedServer;
 }
 
 export const newGroup = (names: string[] = []): Group => ({ names, logs: [], otherFiles: [], ownFacts: [] });

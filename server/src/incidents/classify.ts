@@ -1,6 +1,7 @@
 import { type Diagnosed, type DiagnosedOutage, type Finding, firstAtFault } from '../diagnosis/rule.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { absenceOf } from '../facts/history/absence.ts';
+import type { Rollout } from '../facts/kubernetes/rollouts.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
 import { isQuorumWithout } from '../facts/quorum.ts';
 import { countBelow } from '../log/bisect.ts';
@@ -47,6 +48,10 @@ export interface GroupedIncident extends Interval {
   readonly work?: readonly string[];
   /** True if nothing in that work points to a fault. */
   readonly looksPlanned?: true;
+  /** The rollout that this work was, if clients lost their sessions in it. */
+  readonly harmfulRollout?: Rollout;
+  /** True if no log shows a step of a rollout. */
+  readonly hasBlindPeriod?: true;
   /** The steps of that series. */
   readonly restarts?: readonly GroupedIncident[];
   /** The faults that explain the series, best first. Without them, it is planned work. */

@@ -1,9 +1,11 @@
 import { t } from '@vscode/l10n';
 import { sentences } from '../advice/step.ts';
-import { diagnoseDisruption } from '../diagnosis/diagnose.ts';
+import { diagnoseDisruption, problemsOf } from '../diagnosis/diagnose.ts';
+import { hedged } from '../diagnosis/hedge.ts';
 import type { Diagnosed, SessionFinding } from '../diagnosis/rule.ts';
 import { isFaultLogged } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
+import { REPORT_SLACK_MS } from '../facts/ends/endReport.ts';
 import { withRole } from '../facts/evidence.ts';
 import { capitalised, formatServerList } from '../facts/names.ts';
 import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
@@ -14,6 +16,7 @@ import { mapConcurrently } from '../reading/promises.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import type { ClusterIncidents } from './incidents.ts';
 import { mainCauseOf, repairOf, serversWithCause } from './mainCause.ts';
+import { adviceFor } from './rollouts.ts';
 
 export interface DiagnosedDisruption extends Disruption {
   readonly cause: Diagnosed<SessionFinding>;
@@ -26,11 +29,23 @@ const sources = new WeakMap<KnownOutage, Record<'listed' | 'part', DiagnosedInci
 export const incidentBehind = ({ cause: { behind } }: DiagnosedDisruption): DiagnosedIncident | undefined =>
   behind && sources.get(behind)?.listed;
 
+/** Writes are known to have stopped, even if the logs begin too late to show since when. */
+const knownWriteStopMs = ({
+  kind,
+  hasBlindPeriod,
+  areWritesStopped,
+  noWrites,
+  noWritesMs,
+}: DiagnosedIncident): number =>
+  hasBlindPeriod || (kind === 'not-joined' && areWritesStopped)
+    ? Math.max(noWritesMs, noWrites.atLeastMs)
+    : noWritesMs;
+
 const outagesOf = cached(({ serverIncidents }: ClusterIncidents): KnownOutage[] =>
   serverIncidents.flatMap((incident) =>
     (incident.restarts ?? [incident]).flatMap((part) => {
       const { kind, primary, outages, stillOut } = part;
-      const noWritesMs = incident.restarts && kind === 'follower-lost' ? 0 : incident.noWritesMs;
+      const noWritesMs = incident.restarts && kind === 'follower-lost' ? 0 : knownWriteStopMs(incident);
       const faults = [
         ...stillOut,
         ...outages.filter(({ server, isOwnFault }) => isOwnFault && server !== primary.server),
@@ -64,17 +79,44 @@ export const withCauses = (
   disruptions: readonly Disruption[],
   cluster: Cluster,
 ): Promise<DiagnosedDisruption[]> =>
-  mapConcurrently(disruptions, 1, async (disruption) => ({
-    ...disruption,
-    cause: withOutageCause(await diagnoseDisruption(disruption, cluster)),
-  }));
+  mapConcurrently(disruptions, 1, async (disruption) => {
+    const finding = await diagnoseDisruption(disruption, cluster);
+    const cause = finding.lacksServerLog
+      ? await withServerProblem(finding, disruption, cluster)
+      : withOutageCause(finding, cluster);
+    return { ...disruption, cause };
+  });
+
+/** Adds what only Kubernetes or a start script shows about a victim's servers, such as an OOM kill. */
+async function withServerProblem(
+  finding: Diagnosed<SessionFinding>,
+  { from, to }: Disruption,
+  cluster: Cluster,
+): Promise<Diagnosed<SessionFinding>> {
+  const problem = (await problemsOf(cluster)).find(
+    (other) =>
+      other.whyDown !== undefined &&
+      other.from <= to &&
+      other.to >= from - REPORT_SLACK_MS &&
+      other.servers.some((server) => finding.servers.includes(server)),
+  );
+  if (!problem?.whyDown) return finding;
+  return hedged({
+    ...finding,
+    label: t('Server unavailable'),
+    text: problem.whyDown,
+    detail: sentences(...problem.sentences.slice(1)),
+    fix: (deployment) => problem.fix(deployment, problem.servers),
+    evidence: [...problem.evidence, ...finding.evidence],
+  });
+}
 
 /** Adds to a victim's finding the steps of the outage behind it, and its main cause if that is not how it began. */
-function withOutageCause(finding: Diagnosed<SessionFinding>): Diagnosed<SessionFinding> {
+function withOutageCause(finding: Diagnosed<SessionFinding>, cluster: Cluster): Diagnosed<SessionFinding> {
   const incident = finding.behind && sources.get(finding.behind)?.part;
   if (!incident) return finding;
   const { cause, outage } = mainCauseOf(incident);
-  const fix = repairOf(cause, incident) ? cause.prevention : cause.fix;
+  const fix = repairOf(cause, incident) ? cause.prevention : adviceFor(cause, incident, cluster);
   const withSteps: Diagnosed<SessionFinding> = {
     ...finding,
     fix: (deployment, servers) => [

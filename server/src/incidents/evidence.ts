@@ -5,13 +5,15 @@ import { quotedLine } from '../facts/attachments/attachments.ts';
 import { dumpsDuring } from '../facts/attachments/threadDumps.ts';
 import { type Cluster, type Server, troublesBetween } from '../facts/cluster.ts';
 import {
+  asEvidence,
   distinctLines,
   type Evidence,
   lineOfRole,
   readEvidence,
-  asEvidence,
   withRole,
 } from '../facts/evidence.ts';
+import { evidenceOfReport } from '../facts/kubernetes/reports.ts';
+import { rolloutAt } from '../facts/kubernetes/rollouts.ts';
 import { dropoutEvidence } from '../facts/links/dropoutEvidence.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import type { TroubleMessage } from '../facts/messages/troubleMessage.ts';
@@ -69,7 +71,9 @@ export async function incidentEvidence(
       : connectionLines.length > 0
         ? [...faults.slice(0, MAX_FAULTS).flatMap(({ cause }) => cause.evidence), ...connectionLines]
         : await incidentLines(incident, cluster);
-  const lines = (await readEvidence(evidence, cluster, control)).map((line) => {
+  const rollout = incident.kind === 'rolling-restart' ? rolloutAt(incident.from, cluster) : undefined;
+  const deletions = rollout?.deletions.map((report) => withRole('cause', evidenceOfReport(report))) ?? [];
+  const lines = (await readEvidence([...evidence, ...deletions], cluster, control)).map((line) => {
     const { node: _node, myid: _myid, ...rest } = line;
     const sameLine = connectionLines.find((other) => isSameLine(line, other));
     return sameLine ? { ...rest, ...sameLine.writer } : line;

@@ -69,6 +69,7 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
             ...noWrites,
             start,
             ...((areWritesStopped ||
+              incident.hasBlindPeriod ||
               start === 'latest' ||
               incident.primary.stated !== undefined ||
               (start === 'assumed' && isQuorumUnknown)) && {

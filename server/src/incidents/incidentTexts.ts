@@ -88,6 +88,8 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       repairOf(cause, incident)?.text,
       ...otherFaultSentences(incident),
       primary.isStartUnknown && t('The outage began before the logs start.'),
+      primary.isCrashLoop &&
+        t('Kubernetes kept restarting the container, and the logs of its first attempts are gone.'),
     ),
     ...parts.map((part) => statementOf(part, !(isSparse && part.isUnknown))),
     ...asStatements('detail', busiestWriter && writerText(busiestWriter)),
@@ -265,6 +267,11 @@ function restartSeriesTexts(
       ...asBrief(asStatements('guess', incident.looksPlanned && t('This looks planned.'))),
       ...asBrief(asStatements('impact', stillOutText(incident), recovery?.sentence)),
       ...(quorum ? [statementOf(quorum)] : []),
+      ...asStatements(
+        'detail',
+        incident.hasBlindPeriod &&
+          t("The former pods' logs are gone, so outages during the rollout may be missing."),
+      ),
       ...asStatements('detail', ...failures),
     ],
     ...titleWithServers(label, fault?.servers ?? servers),

@@ -16,6 +16,7 @@ import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { endsWithRemoval } from './memberOutages.ts';
+import { withWholeRollout } from './rollouts.ts';
 
 /** Something that an operator does, with the stops that it explains. */
 interface Action {
@@ -60,7 +61,7 @@ export async function withPlannedWork(
     if (fault) merged.push(fault);
     else
       for (const steps of seriesOf(series.filter((step) => stopsOf(step).every((stop) => planned.has(stop)))))
-        merged.push(workOf(steps, actionsIn(steps), cluster));
+        merged.push(withWholeRollout(workOf(steps, actionsIn(steps), cluster), cluster));
   }
   const joined = new Set(merged.flatMap(({ restarts = [] }) => restarts));
   return [...incidents.filter((incident) => !joined.has(incident)), ...merged].sort(

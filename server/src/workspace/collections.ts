@@ -32,7 +32,7 @@ export function markCollected(logs: readonly LogFile[], files: readonly Unusable
   }
 }
 
-function collectionsAmong(files: readonly Unusable[]): Collection[] {
+export function collectionsAmong(files: readonly Unusable[]): Collection[] {
   const all = files.flatMap(({ manifest }) =>
     manifest ? { ...manifest, host: manifest.host && withoutDomain(manifest.host) } : [],
   );

@@ -48,6 +48,14 @@ export const endsInKubernetes = cached((cluster: Cluster): EndReport[] =>
   }),
 );
 
+/** Finds when a server's container last ended before an instant. Minus infinity if no end is reported. */
+export const lastPodEndBefore = (before: number, { node }: Server, cluster: Cluster): number =>
+  Math.max(
+    ...endsInKubernetes(cluster).flatMap(({ server, at = NaN }) =>
+      server?.node === node && at < before ? at : [],
+    ),
+  );
+
 /** Finds the ends of a client's container. */
 export function endsOfClientPod(client: ClientLog, cluster: Cluster): EndReport[] {
   const pod = podOfLog(client, cluster);

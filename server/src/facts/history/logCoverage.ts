@@ -80,7 +80,9 @@ export function findCoverage(ensemble: Ensemble, logs: readonly DatedLog[]): Log
     (last ?? 0) - (first ?? 0) < MAX_EVENT_MS;
   const isFewLines =
     isShort && sizes.size === 1 && !showsStart && (logs.length === 0 || serverLogs.some(isOneEvent));
-  const isSparse = isFewLines || (all.length > 0 && all.every(hasGaps));
+  // The whole log of a quiet server is short too.
+  const hasQuietServer = roster.nodes.some((node) => node.collected && node.logs.length === 0);
+  const isSparse = (isFewLines && !hasQuietServer) || (all.length > 0 && all.every(hasGaps));
   const fragments = showsRoles && !isSparse ? [] : others.filter((other) => !cutOff.includes(other));
   return {
     of: (uri) => byUri.get(uri) ?? 'none',

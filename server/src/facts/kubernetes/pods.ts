@@ -2,7 +2,12 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
-import type { Container, DescribedPod } from '../../zookeeper/kubernetes/output.ts';
+import type { ClientLog } from '../../workspace/clients/clientLog.ts';
+import {
+  type Container,
+  type DescribedPod,
+  zooKeeperContainerIn,
+} from '../../zookeeper/kubernetes/output.ts';
 import { numberingOf, podInFileName, podInHost, type PodName } from '../../zookeeper/kubernetes/podNames.ts';
 import { serverNamedIn } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
@@ -51,13 +56,14 @@ export const podOfLog = (
   cluster: Cluster,
 ): PodName | undefined => podNamed([...namesOfLog(log), host], cluster);
 
-/** Finds ZooKeeper's container. A sidecar may be named after it, but does not have its port. */
+export const podOfClient = (client: ClientLog | undefined, cluster: Cluster): PodName | undefined =>
+  client && podOfLog(client, cluster);
+
+/** Finds ZooKeeper's container, or else the only one of a server's pod. */
 export function serverContainerOf(pod: DescribedPod | undefined, isServer = true): Container | undefined {
   const containers = pod?.containers.filter(({ isInit }) => !isInit) ?? [];
   return (
-    containers.find(({ ports }) => ports.includes(2181) || ports.includes(2888)) ??
-    containers.find(({ name }) => /zookeeper$|^zk$/.test(name)) ??
-    (isServer || isServerPodName(pod?.name ?? '') ? only(containers) : undefined)
+    zooKeeperContainerIn(pod) ?? (isServer || isServerPodName(pod?.name ?? '') ? only(containers) : undefined)
   );
 }
 
@@ -65,10 +71,17 @@ export const isServerPodName = (name: string): boolean => isServerUnit(name) && 
 
 function findPod(server: Server, cluster: Cluster): PodName | undefined {
   const { nodes, owners } = cluster.ensemble.roster;
-  const { facts = [], addresses = [], aliases = [] } = nodes.find(({ name }) => name === server.node) ?? {};
+  const {
+    facts = [],
+    addresses = [],
+    aliases = [],
+    collected,
+  } = nodes.find(({ name }) => name === server.node) ?? {};
   const hosts = [...facts.flatMap(({ trait, value }) => (trait === 'host' ? value : [])), ...addresses];
   const inDns = hosts.map(podInHost).find(Boolean);
-  if (inDns?.namespace || !cluster.kubernetes?.length) return inDns;
+  if (inDns?.namespace) return inDns;
+  if (collected?.namespace) return { name: collected.host, namespace: collected.namespace };
+  if (!cluster.kubernetes?.length) return inDns;
   const names = [inDns?.name, ...hosts, server.node, ...aliases];
   const named = podNamed([...names, ...server.logs.flatMap(({ log }) => namesOfLog(log))], cluster) ?? inDns;
   // Someone described just this pod, and saved that under the server's name.
@@ -101,3 +114,6 @@ export const podOf = ({ node }: Pick<Server, 'node'>, cluster: Cluster): KnownPo
 
 export const serverIn = (pod: PodName | undefined, cluster: Cluster): Server | undefined =>
   cluster.members.find((server) => isSamePod(pod, podOf(server, cluster)));
+
+/** Whether the ensemble runs in Kubernetes. All findings and advice go by this one decision. */
+export const runsInKubernetes = (cluster: Cluster): boolean => serverPodsOf(cluster).size > 0;

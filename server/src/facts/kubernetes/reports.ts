@@ -160,6 +160,12 @@ export const nextStartOf = (server: Server, after: number, cluster: Cluster): nu
     )?.at ?? Infinity,
   );
 
+/** Whether the last that Kubernetes reported of a pod's container by an instant is its stop. */
+export const isStoppedAt = (pod: PodName | undefined, at: number, cluster: Cluster): boolean =>
+  reportsOfPod(pod, cluster).findLast(
+    (report) => /^(?:Killing|Started)$/.test(report.event.reason) && isWithin(report, -Infinity, at),
+  )?.event.reason === 'Killing';
+
 /** Names the object of a report as kubectl does: `pod/zk-0`. */
 export const objectOf = ({ event }: Report): string => `${event.kind}/${event.name}`;
 

@@ -1,4 +1,5 @@
 import { cached } from '../../log/cached.ts';
+import { type Interval, shift } from '../../log/instant.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { ordinalOf } from '../../zookeeper/kubernetes/podNames.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
@@ -10,7 +11,9 @@ import { podOf } from './pods.ts';
 import { isWithin, nextStartOf, type Report, reportsOfPod } from './reports.ts';
 
 /** A rollout goes on to the next pod within this time. */
-const MAX_STEP_MS = 10 * MINUTE_MS;
+export const MAX_STEP_MS = 10 * MINUTE_MS;
+/** A healthy pod serves again within this time after its container ended. */
+export const POD_START_MS = 2 * MINUTE_MS;
 
 /** Whether a StatefulSet deleted a pod, as it does in a rollout and when it is scaled down. */
 export const isDeletion = (report: Report | undefined): boolean =>
@@ -38,6 +41,47 @@ export function wasRolledOut(server: Server, from: number, to: number, cluster: 
   const deletion = deletionIn(server, from, to, cluster);
   return deletion !== undefined && isReplaced(server, deletion, cluster);
 }
+
+/** The pods that a StatefulSet replaced in turn, from the first deletion until the last one may have joined. */
+export interface Rollout extends Interval {
+  readonly servers: readonly Server[];
+  readonly deletions: readonly Report[];
+}
+
+/** Lists the rollouts that events show, in time order. */
+export const rolloutsOf = cached((cluster: Cluster): Rollout[] => {
+  const steps = endsInKubernetes(cluster).flatMap(({ server, source, at }) =>
+    server && source && at && isDeletion(source) && isReplaced(server, source, cluster)
+      ? { server, source, at }
+      : [],
+  );
+  const rollouts: Rollout[] = [];
+  for (const { server, source, at } of steps.sort((a, b) => a.at - b.at)) {
+    const last = rollouts.at(-1);
+    const goesOn = last && at - last.to <= MAX_STEP_MS && !last.servers.includes(server);
+    const earlier = goesOn ? rollouts.pop() : undefined;
+    rollouts.push({
+      from: earlier?.from ?? at,
+      to: shift(at, POD_START_MS),
+      servers: [...(earlier?.servers ?? []), server],
+      deletions: [...(earlier?.deletions ?? []), source],
+    });
+  }
+  return rollouts;
+});
+
+/** Finds the last rollout that was going on at an instant. */
+export const rolloutAt = (at: number, cluster: Cluster): Rollout | undefined =>
+  rolloutsOf(cluster).findLast(({ from, to }) => from - REPORT_SLACK_MS <= at && at <= to);
+
+/** Whether a new pod of a rollout has never served, by its roles or by an outage from its start. */
+export const hasStuckPod = ({ servers, deletions, to }: Rollout, outage: ServerOutage): boolean =>
+  servers.some((server, index) => {
+    const last = server.periods.findLast(isServing);
+    // A quiet pod may have served for a long time.
+    if (!last) return server === outage.server && outage.from <= to;
+    return last !== server.periods.at(-1) && last.from < (deletions[index]?.at ?? -Infinity);
+  });
 
 /** Whether the logs begin as after a rollout: from the last pod to the first, each after the one before joined. */
 const beginInTurn = cached((cluster: Cluster): boolean => {

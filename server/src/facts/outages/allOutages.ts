@@ -2,13 +2,14 @@ import { t } from '@vscode/l10n';
 import { type Interval, shift } from '../../log/instant.ts';
 import { type Cluster, periodAt } from '../cluster.ts';
 import { outagesIn } from '../history/history.ts';
+import { crashLoopStartOf } from '../kubernetes/crashLoops.ts';
 import type { Dropout } from '../links/dropouts.ts';
 import { findCausingPause } from '../pauses/causingPause.ts';
 import { isServedAfterExit } from '../sessions/servedAfterExit.ts';
 import { withExcerptOutages } from './excerptOutages.ts';
 import { isNotableWait, type JoinWait, waitsToJoin } from './joining.ts';
 import { readDropouts, LONG_OUTAGE_MS, MAX_DROPOUT_GAP_MS, outagesShownBy } from './lostConnections.ts';
-import { peerReportOf, type ServerOutage } from './outages.ts';
+import { failuresIn, peerReportOf, type ServerOutage } from './outages.ts';
 import { findStalls } from './stalls.ts';
 import { withStatedOutages } from './statedOutages.ts';
 
@@ -89,10 +90,26 @@ async function findWaits(known: readonly ServerOutage[], cluster: Cluster): Prom
     ...known.filter((outage) => !outage.dropouts),
     ...waits.filter((wait) => !isUnproven(wait)),
   ];
-  return waits.filter(
-    (wait) =>
-      !isUnproven(wait) || !proven.some((other) => other.server !== wait.server && haveOverlap(other, wait)),
+  return waits
+    .filter(
+      (wait) =>
+        !isUnproven(wait) ||
+        !proven.some((other) => other.server !== wait.server && haveOverlap(other, wait)),
+    )
+    .map((wait) => withCrashLoop(wait, proven, cluster));
+}
+
+/** Begins a server's failure to start with the first attempt of its pod, whose log is gone. */
+function withCrashLoop(wait: JoinWait, others: readonly ServerOutage[], cluster: Cluster): JoinWait {
+  const { server } = wait;
+  const from = crashLoopStartOf(server, cluster);
+  if (from === undefined || from >= wait.from || failuresIn(server, wait).length === 0) return wait;
+  const isCovered = others.some(
+    (other) => other.server === server && other.from < wait.from && other.to > from,
   );
+  return isCovered
+    ? wait
+    : { ...wait, from, lostRole: { ...wait.lostRole, from, to: from }, isCrashLoop: true };
 }
 
 /** Returns what a wait adds to the known outages of its server. */

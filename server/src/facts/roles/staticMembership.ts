@@ -1,6 +1,7 @@
 import { instant, type Interval, shift } from '../../log/instant.ts';
 import { membershipOf } from '../../workspace/nodes/membership.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { parseZxid } from '../../zookeeper/ids.ts';
 import { type Cluster, isServing, isVoter, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { settingsOf } from '../setup/settings.ts';
@@ -8,8 +9,10 @@ import { periodsInRole } from './periods.ts';
 
 /** The steps of one piece of maintenance are at most this far apart, in ms. */
 export const MAX_STEP_GAP_MS = 1_800_000;
-/** A server has read its data directory within this time after its start, if that is empty. */
-const EMPTY_DATA_READ_MS = 30_000;
+/** A server has read its data directory within this time after its start, even with little CPU. */
+const DATA_READ_MS = 300_000;
+/** A server votes within this time after it has started. */
+const FIRST_VOTE_MS = 10_000;
 
 /** Adds when servers were added to zoo.cfg or removed from it. Either takes effect by restarting the others. */
 export async function withStaticMembership(cluster: Cluster): Promise<Cluster> {
@@ -27,8 +30,17 @@ export async function withStaticMembership(cluster: Cluster): Promise<Cluster> {
 
 /** Finds the line on which a process found no epoch file, and no transaction to take the epoch from. */
 export async function findEmptyStart(server: Server, { from, to }: RolePeriod): Promise<Message | undefined> {
-  const span = { from, to: instant(Math.min(to, shift(from, EMPTY_DATA_READ_MS))) };
-  return (await messagesOf(server, ['epoch-file-created'], span)).find(({ fields }) => fields['epoch'] === 0);
+  const span = { from, to: instant(Math.min(to, shift(from, DATA_READ_MS))) };
+  const line = (await messagesOf(server, ['epoch-file-created'], span)).find(
+    ({ fields }) => fields['epoch'] === 0,
+  );
+  if (!line) return undefined;
+  // The data of a standalone server has no epoch either.
+  const [vote] = await messagesOf(server, ['vote-proposed'], {
+    from: line.at,
+    to: shift(span.to, FIRST_VOTE_MS),
+  });
+  return vote && parseZxid(String(vote.fields['zxid']), 16) ? undefined : line;
 }
 
 const firstServedAt = ({ periods }: Server): number => periods.find(isServing)?.from ?? Infinity;

@@ -1,3 +1,4 @@
+import type { MountedClaim } from '../../zookeeper/kubernetes/output.ts';
 import type { Version } from '../../zookeeper/version.ts';
 import { isServerUnit } from '../ends/endReport.ts';
 import { plainText } from '../../log/copiedText.ts';
@@ -23,7 +24,10 @@ export type Launcher =
       readonly namespace: string | undefined;
       /** Set if the pod has several. */
       readonly container?: string | undefined;
-      readonly claimedPaths?: readonly string[] | undefined;
+      /** Absent unless the pod is described. */
+      readonly claims?: readonly MountedClaim[] | undefined;
+      /** Whether its container had ended when the pod was described, so that no command runs in it. */
+      readonly isDown?: boolean;
     }
   | { readonly kind: 'script' };
 
@@ -66,14 +70,16 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
   const banner = [...(await lastFullBanner(server)), ...bannerLines];
   const settings = settingsOf(server, cluster);
   const scriptOutput = await scriptOutputOf(server, cluster);
-  const configPath =
-    fieldIn(banner, 'process-started', 'path') ?? /^Using config: (.+)/m.exec(scriptOutput)?.[1];
+
+  const container = serverContainerOf(podOf(server, cluster)?.described);
+  const configPath = fieldIn(banner, 'process-started', 'path') ?? USED_CONFIG.exec(scriptOutput)?.[1];
   const directories = await lastDirectoriesOf(server, settings);
   const purge = banner.findLast(({ kind }) => kind === 'purge-task');
   const java = /^(?:1\.)?(\d{1,2})/.exec(propertyIn(banner, 'java') ?? '')?.[1];
   return {
     version:
       (await versionOf(server, cluster)) ??
+      container?.version ??
       (await notedVersion(cluster.notesUris)) ??
       versionIn([server.logs[0]?.log.notesText ?? '']),
     jdk: java === undefined ? undefined : Number(java),
@@ -96,7 +102,10 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
       `classPath=${propertyIn(banner, 'classPath') ?? ''}`,
       scriptOutput,
     ].join('\n'),
-    client: clientAddress(server, banner, settings),
+    client:
+      clientAddress(server, banner, settings) ??
+      (container?.clientPort ? { host: 'localhost', port: container.clientPort } : undefined),
+
     adminPort: adminPortOf(banner, bannerLines, settings),
     maxSessionTimeoutMs: banner
       .map(({ fields }) => Number(fields['maxSessionTimeout']))
@@ -105,6 +114,8 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
   };
 }
 
+/** `kubectl logs --timestamps` puts its time before the line. */
+const USED_CONFIG = /^(?:\d{4}-\S{15,31} )?Using config: (.+)/m;
 const SCRIPT_OUTPUT_BYTES = 8 << 10;
 const SCRIPT_OUTPUT_LINES = 100;
 
@@ -115,9 +126,10 @@ async function scriptOutputOf({ logs, node }: Server, cluster: Cluster): Promise
   const head = await log
     ?.read((source) => bytesAt(source, 0, Math.min(source.size, SCRIPT_OUTPUT_BYTES)))
     .catch(() => undefined);
+  const lines = (head?.toString() ?? '').split('\n').map((line) => log?.dialect.unwrap?.(line).text ?? line);
   const files = (await attachmentsOf(cluster, 'output')).filter(({ server }) => server?.node === node);
   return [
-    plainText(head?.toString() ?? '').split(/^\[?\d{4}-\d\d-\d\d /m, 1)[0],
+    plainText(lines.join('\n')).split(/^\[?\d{4}-\d\d-\d\d /m, 1)[0],
     ...files.flatMap(({ lines }) => lines.slice(0, SCRIPT_OUTPUT_LINES).map(({ text }) => text)),
   ].join('\n');
 }
@@ -200,7 +212,8 @@ async function launcherOf(
       name,
       namespace,
       container: described?.containers[1] && own?.name,
-      claimedPaths: own?.claimedPaths,
+      claims: own?.claims,
+      isDown: own?.isRunning === false,
     };
   }
   // A log of errors only has no host name, but the start script may list the servers by their cluster DNS names.

@@ -2,14 +2,15 @@ import { t } from '@vscode/l10n';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { readZxid } from '../../zookeeper/ids.ts';
 import type { Cluster } from '../cluster.ts';
 import { endsInKubernetes } from '../ends/kubernetes.ts';
 import type { Evidence } from '../evidence.ts';
 import { podOf } from '../kubernetes/pods.ts';
 import { evidenceOfReport } from '../kubernetes/reports.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { periodsInRole } from '../roles/periods.ts';
-import { findEmptyStart } from '../roles/staticMembership.ts';
+import { lastPeriod, nextServing, periodsInRole } from '../roles/periods.ts';
+import { findEmptyStart, MAX_STEP_GAP_MS } from '../roles/staticMembership.ts';
 import { clientEvidence } from '../sessions/disruption.ts';
 import {
   emptyResumptionsOf,
@@ -17,6 +18,7 @@ import {
   positionsOf,
   rollbacksOf,
   standaloneRunOf,
+  type ZxidPosition,
 } from './lostWrites.ts';
 
 /** Clients that ran before a restart are back within this time. A later one may come from elsewhere. */
@@ -44,6 +46,8 @@ export interface Emptied {
   /** The refusal of a client that is ahead. Without one, `earlier` shows that the ensemble ran before. */
   readonly refusal?: Message;
   readonly earlier?: Evidence;
+  /** The vote of a server that still had the data, and then took over the empty database. */
+  readonly outvoted?: ZxidPosition;
   /** The last refusal of those clients. The data was still missing then. */
   readonly until: Instant;
 }
@@ -51,8 +55,36 @@ export interface Emptied {
 /** Finds a loss of all data without the logs from before it, which a restart often overwrites. */
 export const findEmptied = cached(
   async (cluster: Cluster): Promise<Emptied | undefined> =>
-    (await findByRefusals(cluster)) ?? findNewVolumes(cluster),
+    (await findOutvotedStandalone(cluster)) ?? (await findByRefusals(cluster)) ?? findNewVolumes(cluster),
 );
+
+/** Finds a former standalone server that joined new, empty ones after they had elected a leader. */
+async function findOutvotedStandalone({ servers }: Cluster): Promise<Emptied | undefined> {
+  const [elected] = (await Promise.all(servers.map(emptyResumptionsOf)))
+    .flat()
+    .filter((line) => !standaloneRunOf(line))
+    .sort((a, b) => a.at - b.at);
+  if (!elected) return undefined;
+  for (const server of servers) {
+    const positions = await positionsOf(server);
+    const vote = positions.find(({ line }) => line.kind === 'vote-proposed');
+    if (!vote || vote.zxid === 0n || readZxid(vote.zxid).epoch > 0) continue;
+    const joined = nextServing(server, vote.line.at);
+    if (
+      joined?.role !== 'following' ||
+      joined.from < elected.at ||
+      joined.from - elected.at > MAX_STEP_GAP_MS
+    )
+      continue;
+    // A member that ran standalone by mistake, beside the others, never had the ensemble's data.
+    const written = positions.find(({ zxid }) => zxid > 0n) ?? vote;
+    if (written !== vote && written.line.at > elected.at) continue;
+    const run = lastPeriod(elected.server, 'starting', elected.at);
+    const start = run && (await findEmptyStart(elected.server, run));
+    return { start: start ?? elected, outvoted: vote, until: joined.from };
+  }
+  return undefined;
+}
 
 /** Finds pods that all began without data, although pods of their names ran before. Clients may have given up. */
 async function findNewVolumes(cluster: Cluster): Promise<Emptied | undefined> {

@@ -4,10 +4,12 @@ import { compareNames } from '../../facts/pauses/gcNodes.ts';
 import { type ClientLog, clientsOf, isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
 import { type Disruption, expiryOf } from '../../facts/sessions/disruption.ts';
 import { FAILURES } from '../../facts/sessions/episodes.ts';
+import { findPodEnds, findRolloutBehind } from '../../facts/sessions/podEnds.ts';
 import { type LoggedReaction, reactionsIn, reactionsTo } from '../../facts/sessions/reactions.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -32,7 +34,15 @@ export async function withAffectedClients(
   const incidentsOf = (disruption: Disruption, isHit = disruption.events[0]?.wasConnected): Incident[] => {
     const expiredAt = expiryOf(disruption)?.at ?? NaN;
     const outages = isHit ? findCausingOutages(disruption, cluster) : [];
+    const ends = (isHit && findPodEnds(disruption, cluster)?.ends) || [];
+    // The client lost a pod before the logs of that incident begin.
+    const beginsWithEnd = (incident: Incident): boolean =>
+      isDuring(disruption.from, incident) &&
+      (isPlannedWork(incident)
+        ? findRolloutBehind(disruption, cluster) !== undefined
+        : ends.some(({ server }) => server.node === incident.first.node));
     return [
+      ...(ends.length > 0 ? incidents.filter(beginsWithEnd) : []),
       ...outages.flatMap(({ server, from }) => byOutage.get(`${server.node} ${from}`) ?? []),
       ...bursts.filter(({ from, to }) => from <= expiredAt && expiredAt <= to),
     ];

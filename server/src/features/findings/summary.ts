@@ -194,9 +194,10 @@ function incidentCandidate(
 
 /** Chooses what a summary says of a finding. Its context is left out if the entry stands for other occurrences too. */
 const briefStatements = ({ statements }: Incident | Problem, isOnlyOne: boolean): Statement[] =>
-  statements.filter(
-    ({ role, isBrief, isContext }) => isBrief ?? (isContext && (isOnlyOne || role === 'impact')),
-  );
+  statements
+    // A state that says nothing of writes is a loss of data, which has its own entry.
+    .filter(({ role, writes }) => role !== 'state' || writes)
+    .filter(({ role, isBrief, isContext }) => isBrief ?? (isContext && (isOnlyOne || role === 'impact')));
 
 /** Makes lost data the headline, before the fault that it was seen with. */
 const afterDataLoss = ({ servers, words }: IncidentCause, statements: readonly Statement[]): Statement[] => [

@@ -8,6 +8,7 @@ import { isOnlyGcLogs, pausesOfGcOnlyServers } from '../../facts/pauses/gcOnlySe
 import { longestOf } from '../../facts/pauses/pauseSeries.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
+import { quietServersOf } from '../../facts/setup/quietServers.ts';
 import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { formatDuration } from '../../protocol/spans.ts';
@@ -36,6 +37,8 @@ export async function coverageNotes(
   const { servers, span } = cluster;
   if (count + counts.problems === 0 && (await hasUnexplainedLines(cluster)))
     return [t('No cause was found, but some warnings are not known, so this is no all-clear.')];
+  // The note on quiet servers says what is unknown.
+  if (cluster.size > 0 && quietServersOf(cluster).length === cluster.size) return [];
   if (!span && count === 0 && clientsWithoutServerLogs(cluster).length > 0)
     return clientNotes(cluster, counts);
   if (!span) return [...(count === 0 ? await longestPauseNotes(cluster) : []), noSpanNote(cluster, count)];
@@ -245,14 +248,16 @@ function noSpanNote({ ensemble }: Cluster, count: number): string {
  * Names the servers whose roles are not known from their own logs: those without a log, and those whose log
  * shows no role.
  */
-function missingLogNotes({ members, servers, size, ensemble }: Cluster): string[] {
+function missingLogNotes(cluster: Cluster): string[] {
+  const { members, size, ensemble } = cluster;
+  const servers = [...new Set([...cluster.servers, ...quietServersOf(cluster)])];
   // Excerpts show neither the size of the ensemble nor whose lines are missing.
   if (size <= servers.length || servers.every(isPartlyLogged)) return [];
   const withoutRole = ensemble.members
     .filter((member) => hasServerLog(member) && !servers.some(({ node }) => node === member.node.name))
     .map(({ node }) => ({ node: node.name, myid: node.myid }));
   const missing = members.filter(
-    (server) => server.coverage === 'none' && !withoutRole.some(({ node }) => node === server.node),
+    (server) => !servers.includes(server) && !withoutRole.some(({ node }) => node === server.node),
   );
   const missingCount = size - servers.length - withoutRole.length;
   const notes: string[] = [];

@@ -20,6 +20,7 @@ import { summarise } from '../findings/summary.ts';
 import { listUnreadFiles } from '../logs/unread.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { withVerdicts } from '../verdict/verdict.ts';
+import { quietServerNotes, unseenRolloutNotes } from './blindSpots.ts';
 import { coverageNotes } from './incidentCoverage.ts';
 import { withOtherLines } from './besideFindings.ts';
 import { joinIncidents } from './joinIncidents.ts';
@@ -173,6 +174,8 @@ async function incidentsOfEnsemble(
         : []),
       ...[partialHistoryNote(await diagnosedHistory(cluster)) ?? []].flat(),
       ...(await timeNotes(snapshot)),
+      ...unseenRolloutNotes(requested, { from, to }),
+      ...(await quietServerNotes(cluster)),
       ...(await coverageNotes(cluster, counts, { from, to })),
     ],
     unread: listUnreadFiles(snapshot),

@@ -4,6 +4,7 @@ import type { Cluster } from '../../facts/cluster.ts';
 import { excerptsOf } from '../../facts/excerpts/excerptRecords.ts';
 import { shortExcerpts } from '../../facts/excerpts/shortExcerpts.ts';
 import { clientsOf, hasServerLogs } from '../../facts/sessions/clientLogs.ts';
+import { quietServersOf } from '../../facts/setup/quietServers.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
 import { fileOf } from '../../files/partAt.ts';
@@ -88,7 +89,9 @@ async function withInput(
     .filter(({ undated, from, to }) => undated ?? (from <= span.to && to >= span.from))
     .map((problem) => ({ ...problem, ensemble: cluster.ensemble.name }));
   const isAllTime = span.from === -Infinity && span.to === Infinity;
-  const explanations = isAllTime && earlier.length + added.length === 0 ? explainLines(unused, text) : [];
+  // Nobody picked the lines of a quiet pod's start script to ask about them.
+  const isQuestion = isAllTime && (input.isAlone || isNotes || quietServersOf(cluster).length === 0);
+  const explanations = isQuestion && earlier.length + added.length === 0 ? explainLines(unused, text) : [];
   const isRecognised = hasClients || snapshot.logs.length + answer.servers + earlier.length > 0;
   if (added.length + explanations.length === 0)
     return isRecognised && input.isAlone ? { ...answer, fromShortInput: true } : answer;

@@ -1,6 +1,6 @@
 import { t } from '@vscode/l10n';
 import { presentSentences } from '../../advice/step.ts';
-import { diagnoseProblems } from '../../diagnosis/diagnose.ts';
+import { problemsOf } from '../../diagnosis/diagnose.ts';
 import {
   diagnoseExcerpts,
   diagnoseStalls,
@@ -210,7 +210,7 @@ async function readProblems(
   const causes = causesOf(incidents).filter(isRequested);
   const mainCauses = causes.filter(({ isMain }) => isMain);
   const diagnosed = [
-    ...(await diagnoseProblems(cluster)),
+    ...(await problemsOf(cluster)),
     ...incidents.serverIncidents.flatMap(({ outages }) =>
       outages.flatMap(({ lateFailure }) => lateFailure ?? []),
     ),

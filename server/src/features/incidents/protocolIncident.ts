@@ -11,6 +11,7 @@ import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
 import { incidentTexts } from '../../incidents/incidentTexts.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
+import { adviceFor } from '../../incidents/rollouts.ts';
 import { asStatements, describedBy, verdictFrom } from '../../incidents/statements.ts';
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
 import { instant, type Interval } from '../../log/instant.ts';
@@ -59,7 +60,8 @@ async function describeIncident(
       {
         ...finding,
         repair: repairOf(finding, found),
-        fix: (deployment, servers) => finding.fix({ ...deployment, capturedOn }, servers),
+        fix: (deployment, servers) =>
+          adviceFor(finding, found, cluster)({ ...deployment, capturedOn }, servers),
       },
       cluster,
       serversWithCause(finding, found),
@@ -89,6 +91,7 @@ async function describeIncident(
     noWritesMs,
     ...(!outages.some(({ isEndUnknown }) => isEndUnknown) &&
       absenceOf(primary, cluster).start !== 'latest' &&
+      !found.hasBlindPeriod &&
       cluster.span && { noWrites: found.noWrites }),
     sessionsExpired: countExpiredIn(found.restarts ?? [{ from: afterLastRecord, to }], cluster),
     ...(isExpiryCountPartial(cluster, { from, to }) && { sessionsExpiredAtLeast: true }),

@@ -1,6 +1,8 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../advice/step.ts';
+import { presentSentences, sentences } from '../../advice/step.ts';
 import { isOfVictim, suddenFaultOf } from '../../diagnosis/onsets.ts';
+import type { ProblemFinding } from '../../diagnosis/rule.ts';
+import { findDataLoss } from '../../diagnosis/rules/data/lostWrites.ts';
 import { isOfClients, isOnlyMissingPings, losesData } from '../../diagnosis/traits.ts';
 import { type ActionSource, type HostActions, hostActionsBefore } from '../../facts/actions/hostActions.ts';
 import { onlyReads, SLACK_MS } from '../../facts/actions/action.ts';
@@ -58,6 +60,7 @@ export async function withVerdicts<Found extends Finding>(
   const listed = actions?.byHost.size ? await prepareProblems(incidents, snapshot) : undefined;
   const troubles = listed && troublesOf(incidents, listed, context);
   const losses = findings.filter(({ cause }) => losesData(cause));
+  const dataLoss = await findDataLoss(incidents.cluster);
   return questions.map(({ finding, behind, faults }) => {
     const named = actions && troubles ? nameActions(faults, actions, troubles, maskerOf(snapshot)) : [];
     // Beside lost data, a quorum would read as an all-clear.
@@ -65,12 +68,17 @@ export async function withVerdicts<Found extends Finding>(
       ({ from, to }) => from <= finding.to && startOf(finding) <= to + LOSS_REACH_MS,
     );
     const own = isOutage(finding) ? statementsOfOutage(finding) : withNamedClient(finding, incidents);
-    const state = isBesideLoss || isOutage(finding) ? undefined : stateOf(finding, behind, incidents);
+    const ofLoss = dataLoss ? lossBefore(finding, dataLoss, incidents) : [];
+    const state =
+      isBesideLoss || ofLoss.length > 0 || isOutage(finding)
+        ? undefined
+        : stateOf(finding, behind, incidents);
     const precededBy = named[0]
       ? named.map(({ action }) => action)
       : nameReport(finding, behind[0], incidents.cluster, maskerOf(snapshot));
     const statements = [
       ...own,
+      ...asContext(ofLoss),
       ...asContext(state ? [{ role: 'state', text: state.words, writes: state.writes }] : []),
       ...asContext(asStatements('before', precededBy[0]?.words)),
     ];
@@ -82,6 +90,17 @@ export async function withVerdicts<Found extends Finding>(
       ...(precededBy.length > 0 && { precededBy }),
     };
   });
+}
+
+/** For a client's finding after a loss of data, that loss is ZooKeeper's state. */
+function lossBefore(finding: Finding, loss: ProblemFinding, { cluster }: ClusterIncidents): Statement[] {
+  if ('undated' in finding || finding.to < loss.from || isOutage(finding) || !clientIn(finding, cluster))
+    return [];
+  const [headline] = presentSentences(loss.sentences);
+  const sinceMs = startOf(finding) - loss.to;
+  if (sinceMs > LOSS_REACH_MS)
+    return asStatements('state', sentences(headline, t('That was {0} earlier.', formatDuration(sinceMs))));
+  return asStatements('state', headline);
 }
 
 const endOf = (fault: Fault): number => ('onset' in fault ? fault.onset.to : fault.process.at) + SLACK_MS;

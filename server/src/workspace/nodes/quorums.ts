@@ -11,6 +11,7 @@ export interface QuorumMember {
   readonly periods: readonly RolePeriod[];
   /** Whether it is an observer. Used only if its log shows no role. */
   readonly isObserver?: boolean;
+  readonly isUnlisted?: boolean;
 }
 
 const MEMBER_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['leading', 'following', 'observing']);
@@ -51,6 +52,7 @@ export class Quorums<Server extends QuorumMember> {
     const config = this.#configAt(at);
     return [...this.#roles.keys()].filter((server) => {
       if (config && server.myid !== undefined) return config.roles.get(server.myid) === 'voter';
+      if (server.isUnlisted) return false;
       const span = this.#memberSpans?.get(server.myid);
       if (span && (at < span.from || at > span.to - 1)) return false;
       const period = this.#roleAt(server, at) ?? this.#roles.get(server)?.[0];

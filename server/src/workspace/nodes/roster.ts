@@ -17,6 +17,7 @@ import { type ApplicationFiles, clientUrisOf } from '../clients/findApplications
 import { addsNothing, alsoForCopies, type Copies, distinctFiles } from '../copies/distinctLogs.ts';
 import { assignmentOf, hostPathOf, type NamedFile, type Settings } from '../settings.ts';
 import { type ClusterFile, clusterFilesAmong, listsInNotes } from './clusterFiles.ts';
+import { findCollectedServers } from './collectedServers.ts';
 import { type Assumption, contradictedAssignments, guessedJoins } from './doubts.ts';
 import { findJvmEvidence } from './jvmEvidence.ts';
 import { activityIn, type LogFacts, factsAtEnds, factsInWholeLog, writersOf } from './logFacts.ts';
@@ -147,7 +148,7 @@ export async function rosterOf(
   };
   const attachments = [
     ...nonLogFiles.flatMap(({ attachment }) => attachment ?? []),
-    ...new Set(all.flatMap(({ outputs = [] }) => outputs)),
+    ...new Set([...all, ...otherLogs].flatMap(({ outputs = [] }) => outputs)),
   ];
   const others = new Map<string, StatingFile & { uri: string; facts?: readonly LocatedFact[] }>(
     [
@@ -164,6 +165,12 @@ export async function rosterOf(
     ),
   );
   const statedOf = statedAmong(all);
+  const serversByFile = await findCollectedServers({
+    attachments,
+    files,
+    nonLogFiles,
+    logs: [...logs, ...otherLogs],
+  });
   const stems = adoptedStems(all, copies);
   const collected: GroupingInput = [
     ...logs.map((log): CollectedFile => ({
@@ -180,6 +187,7 @@ export async function rosterOf(
       original: copies.get(log.uri)?.original,
       activity: activityIn(log, factsByLog),
       facts: factsOf(log),
+      servers: serversByFile.get(log.uri),
     })),
     ...[...others.values()].map((file): CollectedFile => {
       const [stated, path] = [statedOf(file), filePathOf(file)];
@@ -191,6 +199,7 @@ export async function rosterOf(
         host: onLines.length > 0 ? only(onLines) : stated?.host,
         isHostCertain: onLines.length === 0 && stated?.host !== undefined,
         isFromClient: clientUris.has(file.uri),
+        servers: serversByFile.get(file.uri),
         facts: file.facts ?? [],
       };
     }),

@@ -1,7 +1,7 @@
 import { t } from '@vscode/l10n';
 import { isNamedAfter } from '../../zookeeper/zkList.ts';
 import type { LogFile } from '../../files/logFile.ts';
-import { type Group, hostOf, idOf, ownHosts, valuesOf } from '../../grouping/groups.ts';
+import { type CollectedServer, type Group, hostOf, idOf, ownHosts, valuesOf } from '../../grouping/groups.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import type { FileLocation, LocatedFact } from '../../log/server.ts';
 import type { ClusterFile } from './clusterFiles.ts';
@@ -20,6 +20,8 @@ export interface RosterNode {
   /** All facts about it, each with its location. */
   readonly facts: readonly LocatedFact[];
   readonly conflicts: readonly Conflict[];
+  /** Set if the collection has its pod or host, with or without a server log. */
+  readonly collected?: CollectedServer;
 }
 
 /** Indexes the facts of all logs and files, so that building one server costs time only for its own facts. */
@@ -108,6 +110,7 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
     logs: index.logsOf(group),
     facts: [...group.ownFacts, ...peerFacts, ...listedFacts],
     conflicts: conflictsOf(group, myid === undefined ? [] : index.groupsOf(myid), peerFacts, myid),
+    ...(group.collected && { collected: group.collected }),
   };
 }
 

@@ -5,10 +5,13 @@ import {
   asQuantity,
   asTime,
   type Container,
+  helmReleaseIn,
   type KubernetesEvent,
   type KubernetesOutput,
   RESTARTED_AT,
   statusEvents,
+  usualClientPortIn,
+  versionOfImage,
 } from './output.ts';
 
 /** Finds the line of an object that has a field, whose value begins with a text. */
@@ -74,9 +77,12 @@ function addPod(object: unknown, lineOf: LineOf, { pods, events }: KubernetesOut
   const name = asName(textAt(metadata, 'name'));
   if (!name || !status) return;
   const statuses = [...listAt(status, 'containerStatuses'), ...listAt(status, 'initContainerStatuses')];
-  const claims = listAt(spec, 'volumes')
-    .filter((volume) => valueAt(volume, ['persistentVolumeClaim']))
-    .map((volume) => textAt(volume, 'name'));
+  const claims = new Map(
+    listAt(spec, 'volumes').map((volume) => [
+      textAt(volume, 'name'),
+      asName(textAt(volume, 'persistentVolumeClaim', 'claimName')),
+    ]),
+  );
   const containers = ['containers', 'initContainers'].flatMap((key) =>
     listAt(spec, key).map((container) => {
       const own = statuses.find((other) => textAt(other, 'name') === textAt(container, 'name'));
@@ -84,7 +90,8 @@ function addPod(object: unknown, lineOf: LineOf, { pods, events }: KubernetesOut
     }),
   );
   const namespace = asName(textAt(metadata, 'namespace'));
-  const pod = { name, namespace, node: asName(textAt(spec, 'nodeName')), containers };
+  const helmRelease = helmReleaseIn((key) => textAt(metadata, 'labels', key));
+  const pod = { name, namespace, node: asName(textAt(spec, 'nodeName')), containers, helmRelease };
   pods.push(pod);
   const addStatus = (state: unknown, at?: number): void => {
     const [reason, message] = [textAt(state, 'reason'), textAt(state, 'message')];
@@ -103,17 +110,21 @@ function addPod(object: unknown, lineOf: LineOf, { pods, events }: KubernetesOut
 function containerOf(
   spec: unknown,
   status: unknown,
-  claims: readonly unknown[],
+  claims: ReadonlyMap<string | undefined, string | undefined>,
   lineOf: LineOf,
 ): Omit<Container, 'isInit'> {
   const ends = ['state', 'lastState'].flatMap((key) => valueAt(status, [key, 'terminated']) ?? []);
   const [delay = 0, timeout, period] = ['initialDelay', 'timeout', 'period'].map((key) =>
     numberAt(spec, 'livenessProbe', `${key}Seconds`),
   );
+  const ports = listAt(spec, 'ports').flatMap((port) => numberAt(port, 'containerPort') ?? []);
+  const client = listAt(spec, 'ports').find((port) => textAt(port, 'name') === 'client');
   return {
     name: asName(textAt(spec, 'name')) ?? '',
-    ports: listAt(spec, 'ports').flatMap((port) => numberAt(port, 'containerPort') ?? []),
+    ports,
+    clientPort: numberAt(client, 'containerPort') ?? usualClientPortIn(ports),
     restarts: numberAt(status, 'restartCount'),
+    isRunning: valueAt(status, ['state', 'running']) !== undefined,
     startedAt: asTime(textAt(valueAt(status, ['state', 'running']) ?? ends[0], 'startedAt')),
     ends: ends.map((end) => ({
       line: lineOf('reason', textAt(end, 'reason')),
@@ -124,8 +135,11 @@ function containerOf(
     memoryLimit: asQuantity(textAt(spec, 'resources', 'limits', 'memory')),
     cpuLimit: asQuantity(textAt(spec, 'resources', 'limits', 'cpu')),
     probeTiming: timeout && period ? `delay=${delay}s timeout=${timeout}s period=${period}s` : undefined,
-    claimedPaths: listAt(spec, 'volumeMounts')
-      .filter((mount) => claims.includes(textAt(mount, 'name')))
-      .flatMap((mount) => textAt(mount, 'mountPath') ?? []),
+    claims: listAt(spec, 'volumeMounts').flatMap((mount) => {
+      const name = claims.get(textAt(mount, 'name'));
+      const path = textAt(mount, 'mountPath');
+      return name && path ? { name, path } : [];
+    }),
+    version: versionOfImage(textAt(spec, 'image')),
   };
 }

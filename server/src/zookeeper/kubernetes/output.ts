@@ -1,5 +1,6 @@
 // What is kept of kubectl's output. It has no field for a pod's environment or command, which may hold secrets.
 import { withoutColourCodes } from '../../log/copiedText.ts';
+import { parseVersion, type Version } from '../version.ts';
 
 /** An event, or a status of a pod. All texts are untrusted, times are in ms, and lines count from 0. */
 export interface KubernetesEvent {
@@ -24,10 +25,19 @@ export interface ContainerEnd {
   readonly at: number | undefined;
 }
 
+/** A PersistentVolumeClaim, and where a container mounts it. */
+export interface MountedClaim {
+  readonly name: string;
+  readonly path: string;
+}
+
 export interface Container {
   readonly name: string;
   readonly ports: readonly number[];
+  /** The port that is named `client`, or else ZooKeeper's usual one. */
+  readonly clientPort: number | undefined;
   readonly restarts: number | undefined;
+  readonly isRunning: boolean;
   /** When its latest process started. */
   readonly startedAt: number | undefined;
   readonly ends: readonly ContainerEnd[];
@@ -35,8 +45,9 @@ export interface Container {
   readonly cpuLimit: string | undefined;
   /** Of the liveness probe: `delay=10s timeout=5s period=10s`. */
   readonly probeTiming: string | undefined;
-  /** Where it mounts a PersistentVolumeClaim. */
-  readonly claimedPaths: readonly string[];
+  readonly claims: readonly MountedClaim[];
+  /** The release of ZooKeeper that the tag of its image states. */
+  readonly version: Version | undefined;
   readonly isInit: boolean;
 }
 
@@ -45,6 +56,7 @@ export interface DescribedPod {
   readonly namespace: string | undefined;
   readonly node: string | undefined;
   readonly containers: readonly Container[];
+  readonly helmRelease: string | undefined;
 }
 
 export interface KubernetesOutput {
@@ -62,6 +74,9 @@ export interface OutputReader {
 /** The annotation with which `kubectl rollout restart` replaces pods. */
 export const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
 
+export const usualClientPortIn = (ports: readonly number[]): number | undefined =>
+  ports.find((port) => port === 2181);
+
 const MAX_MESSAGE_LENGTH = 400;
 
 export const asMessage = (text = ''): string =>
@@ -75,6 +90,28 @@ export const asQuantity = (text = ''): string | undefined => /^[\d.]{1,15}[a-z]{
 /** Kubernetes writes the year 1 or 1970 for an unknown time. */
 export const asTime = (text = ''): number | undefined =>
   /\b2\d{3}\b/.test(text) ? Date.parse(text) || undefined : undefined;
+
+/** Other images, such as `cp-zookeeper`, have their vendor's numbers. */
+export const versionOfImage = (image = ''): Version | undefined =>
+  parseVersion(/(?:^|\/)zookeeper:(3\.[\d.]{3,5})/.exec(image)?.[1] ?? '');
+
+/** Reads the name of a Helm release from a pod's labels. Older charts have `heritage` and `release`. */
+export function helmReleaseIn(labelOf: (key: string) => string | undefined): string | undefined {
+  if (labelOf('app.kubernetes.io/managed-by') === 'Helm')
+    return asName(labelOf('app.kubernetes.io/instance'));
+  return labelOf('heritage') === 'Helm' ? asName(labelOf('release')) : undefined;
+}
+
+export const isZooKeeperContainerName = (name: string): boolean => /zookeeper$|^zk$/.test(name);
+
+/** Finds ZooKeeper's container. A sidecar may be named after it, but does not have its port. */
+export function zooKeeperContainerIn(pod: DescribedPod | undefined): Container | undefined {
+  const containers = pod?.containers.filter(({ isInit }) => !isInit) ?? [];
+  return (
+    containers.find(({ ports }) => ports.includes(2181) || ports.includes(2888)) ??
+    containers.find(({ name }) => isZooKeeperContainerName(name))
+  );
+}
 
 /** Presents a status of a pod as an event. Empty without a reason. */
 export const statusEvents = (

@@ -5,11 +5,14 @@ import {
   asQuantity,
   asTime,
   type Container,
+  helmReleaseIn,
   type KubernetesEvent,
   type KubernetesOutput,
   type OutputReader,
   RESTARTED_AT,
   statusEvents,
+  usualClientPortIn,
+  versionOfImage,
 } from './output.ts';
 
 interface Line {
@@ -117,13 +120,22 @@ function addDescription(lines: readonly Line[], { events, pods }: KubernetesOutp
     if (row) events.push(...eventsOf({ ...row, namespace, kind, name }, line));
   }
   if (kind !== 'pod') return;
-  const claims = sections(section(lines, 0, 'Volumes'), 2)
-    .filter((volume) => field(volume, 4, 'ClaimName'))
-    .map(headingOf);
+  const volumes = sections(section(lines, 0, 'Volumes'), 2);
+  const claims = new Map(volumes.map((volume) => [headingOf(volume), asName(field(volume, 4, 'ClaimName'))]));
   const containers = ['Containers', 'Init Containers'].flatMap((heading) =>
     sections(section(lines, 0, heading), 2).map((own) => containerOf(own, claims, heading !== 'Containers')),
   );
-  const pod = { name, namespace, node: asName(field(lines, 0, 'Node')?.split('/', 1)[0]), containers };
+  const labels = section(lines, 0, 'Labels');
+  const helmRelease = helmReleaseIn((key) =>
+    labels.map(({ text }) => text.split(` ${key}=`)[1]).find(Boolean),
+  );
+  const pod = {
+    name,
+    namespace,
+    node: asName(field(lines, 0, 'Node')?.split('/', 1)[0]),
+    containers,
+    helmRelease,
+  };
   pods.push(pod);
   const [reason, message] = [field(lines, 0, 'Reason'), field(lines, 0, 'Message')];
   const reasonLine = section(lines, 0, 'Reason')[0]?.line ?? 0;
@@ -134,13 +146,21 @@ function addDescription(lines: readonly Line[], { events, pods }: KubernetesOutp
   }
 }
 
-function containerOf(lines: readonly Line[], claims: readonly string[], isInit: boolean): Container {
+function containerOf(
+  lines: readonly Line[],
+  claims: ReadonlyMap<string, string | undefined>,
+  isInit: boolean,
+): Container {
   const states = ['State', 'Last State'].map((heading) => section(lines, 4, heading));
   const limits = section(lines, 4, 'Limits');
+  const ports =
+    (field(lines, 4, 'Ports') ?? field(lines, 4, 'Port'))?.match(/\d{1,5}(?=\/)/g)?.map(Number) ?? [];
   return {
     name: headingOf(lines),
-    ports: (field(lines, 4, 'Ports') ?? field(lines, 4, 'Port'))?.match(/\d{1,5}(?=\/)/g)?.map(Number) ?? [],
+    ports,
+    clientPort: usualClientPortIn(ports),
     restarts: asNumber(field(lines, 4, 'Restart Count')),
+    isRunning: field(lines, 4, 'State') === 'Running',
     startedAt: states.map((state) => asTime(field(state, 6, 'Started'))).find(Boolean),
     ends: states
       .filter(([heading]) => heading?.text.endsWith('Terminated'))
@@ -153,9 +173,11 @@ function containerOf(lines: readonly Line[], claims: readonly string[], isInit: 
     memoryLimit: asQuantity(field(limits, 6, 'memory')),
     cpuLimit: asQuantity(field(limits, 6, 'cpu')),
     probeTiming: /delay=\w{1,9} timeout=\w{1,9} period=\w{1,9}/.exec(field(lines, 4, 'Liveness') ?? '')?.[0],
-    claimedPaths: section(lines, 4, 'Mounts').flatMap(({ text }) => {
+    version: versionOfImage(field(lines, 4, 'Image')),
+    claims: section(lines, 4, 'Mounts').flatMap(({ text }) => {
       const [path = '', , volume = ''] = text.trim().split(' ');
-      return claims.includes(volume) ? path : [];
+      const name = claims.get(volume);
+      return name ? { name, path } : [];
     }),
     isInit,
   };

@@ -1,5 +1,6 @@
 import { t } from '@vscode/l10n';
 import { sendSrvrFromClient } from '../../../advice/clients.ts';
+import { podOfClient } from '../../../facts/kubernetes/pods.ts';
 import { failedAttempts } from '../../../facts/sessions/attempts.ts';
 import { countWithRepeats } from '../../../facts/sessions/clientLogs.ts';
 import type { Rule } from '../../rule.ts';
@@ -59,7 +60,7 @@ export const clientHandshake: Rule = {
           t(
             "If the client uses TLS, check that the port is the server's secureClientPort, and that the client has a certificate that the server trusts.",
           ),
-        !mayUseTls && sendSrvrFromClient(first.server),
+        !mayUseTls && sendSrvrFromClient(first.server, podOfClient(disruption.client, cluster)),
         serverLogStep(
           disruption,
           cluster,

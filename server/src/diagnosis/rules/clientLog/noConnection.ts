@@ -8,6 +8,7 @@ import {
 import { nameSessionTimeout } from '../../../advice/sessionTimeout.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
+import { podOfClient } from '../../../facts/kubernetes/pods.ts';
 import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { silencesBeforeSuspensions } from '../../../facts/sessions/clientSilence.ts';
 import { FAILURES, MAX_FAILURE_GAP_MS } from '../../../facts/sessions/episodes.ts';
@@ -135,7 +136,9 @@ async function findProblem(client: ClientLog, cluster: Cluster): Promise<Problem
         isBack && t('A later attempt succeeded.'),
       ],
       fix: (deployment) => [
-        isLost ? checkClientPauses(client) : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0]),
+        isLost
+          ? checkClientPauses(client)
+          : !isBack && sendSrvrFromClient(connectString?.split(/[,/]/)[0], podOfClient(client, cluster)),
         showClientLines(client) ??
           (mayRunInJvm(client) &&
             !client.events.some(({ kind }) => kind === 'connecting') &&

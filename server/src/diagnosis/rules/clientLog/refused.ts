@@ -1,7 +1,9 @@
 import { t } from '@vscode/l10n';
 import { addServerLogs, checkProxies, sendSrvrFromClient } from '../../../advice/clients.ts';
 import { findListener } from '../../../advice/inspect.ts';
+import { listPods } from '../../../advice/pods.ts';
 import { sentences } from '../../../advice/step.ts';
+import { podOfClient, runsInKubernetes } from '../../../facts/kubernetes/pods.ts';
 import {
   addressesOf,
   countEndpoints,
@@ -10,6 +12,7 @@ import {
   isLoopbackEndpoint,
   splitAddress,
 } from '../../../facts/sessions/attempts.ts';
+import { findPodEnds } from '../../../facts/sessions/podEnds.ts';
 import type { Rule } from '../../rule.ts';
 import { attemptEvidence, targetNames } from './attemptTexts.ts';
 import { serverLogStep } from './serverLogStep.ts';
@@ -38,8 +41,9 @@ export const clientRefused: Rule = {
       addresses.every((address) => isLoopbackEndpoint(address) && address.endsWith(':2181'));
     return {
       certainty: 'proven',
-      // A refusal does not explain a timeout, why other attempts failed, or why several servers went away.
+      // A refusal does not explain a timeout, why other attempts failed, or why servers went away.
       ...((loss?.kind === 'read-timeout' ||
+        findPodEnds(disruption, cluster) !== undefined ||
         attempts.length < allAttempts.length ||
         (hadSession && countEndpoints(addresses) > 1)) && { isSymptom: true }),
       servers: [],
@@ -52,7 +56,7 @@ export const clientRefused: Rule = {
             "That is the client's own host or container, which many applications use if no connect string is set.",
           ),
       ),
-      fix: () =>
+      fix: (deployment) =>
         outcome === 'survived' && hasWorked(addresses, disruption)
           ? (serverLogStep(disruption, cluster) ?? checkProxies())
           : [
@@ -60,11 +64,15 @@ export const clientRefused: Rule = {
                 t(
                   'If ZooKeeper runs elsewhere, set the connect string, and check that the application loads that configuration.',
                 ),
-              findListener(
-                t("On ZooKeeper's host, check that it is running, and on which address and port it listens."),
-                splitAddress(addresses[0] ?? '').port,
-                [],
-              ),
+              runsInKubernetes(cluster)
+                ? listPods(deployment)
+                : findListener(
+                    t(
+                      "On ZooKeeper's host, check that it is running, and on which address and port it listens.",
+                    ),
+                    splitAddress(addresses[0] ?? '').port,
+                    [],
+                  ),
               serverLogStep(
                 disruption,
                 cluster,
@@ -72,7 +80,10 @@ export const clientRefused: Rule = {
                   ? addServerLogs()
                   : t("If it is not running, the server's log shows why. Add that log."),
               ),
-              sendSrvrFromClient(mayBeDefault ? undefined : addresses[0]),
+              sendSrvrFromClient(
+                mayBeDefault ? undefined : addresses[0],
+                podOfClient(disruption.client, cluster),
+              ),
             ],
       evidence: attemptEvidence(attempts, disruption, t('the connection was refused')),
     };

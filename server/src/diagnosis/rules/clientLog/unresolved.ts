@@ -2,10 +2,12 @@ import { t } from '@vscode/l10n';
 import { verifyLogsAreClean, lookUpHosts } from '../../../advice/inspect.ts';
 import { inPod } from '../../../advice/pods.ts';
 import { podOfLog } from '../../../facts/kubernetes/pods.ts';
+import { isStoppedAt } from '../../../facts/kubernetes/reports.ts';
 import { addressesOf, failedAttempts, splitAddress } from '../../../facts/sessions/attempts.ts';
 import { hasServerLogs } from '../../../facts/sessions/clientLogs.ts';
 import { lackedOnlyNames } from '../../../facts/sessions/serverTrouble.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
+import { podInHost } from '../../../zookeeper/kubernetes/podNames.ts';
 import type { Rule } from '../../rule.ts';
 import { findClientBug } from '../internal/client.ts';
 import { attemptEvidence, quotedList } from './attemptTexts.ts';
@@ -26,6 +28,9 @@ export const clientUnresolved: Rule = {
     const bug = disruption.client && (await findClientBug(disruption.client, disruption, cluster));
     if (attempts.some((attempt) => isSameLine(attempt, bug?.signature))) return undefined;
     const hosts = [...new Set(addressesOf(attempts).map((address) => splitAddress(address).host))];
+    // A pod that does not run has no name in DNS.
+    if (hosts.length > 0 && hosts.every((host) => isStoppedAt(podInHost(host), disruption.to, cluster)))
+      return undefined;
     const pod = disruption.client && podOfLog(disruption.client, cluster);
     const lookUp = lookUpHosts(
       t("Look the name up on the client's host, or inside its container."),

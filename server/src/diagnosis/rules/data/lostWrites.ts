@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { keepClientsRunning } from '../../../advice/clients.ts';
 import { repairFiles, restore, survivorsOf } from '../../../advice/dataPlan.ts';
 import { type Deployment, formatTargets, serversOf } from '../../../advice/deployment.ts';
+import { hasClaimedVolumes, lacksClaims } from '../../../advice/pods.ts';
 import { sentences, type Steps } from '../../../advice/step.ts';
 import { readZxid } from '../../../zookeeper/ids.ts';
 import { type Cluster, isServing, type Server } from '../../../facts/cluster.ts';
@@ -13,7 +14,7 @@ import {
   isTemporary,
   snapshotReadAt,
 } from '../../../facts/setup/directories.ts';
-import { findEmptied, hasLostData } from '../../../facts/storage/emptied.ts';
+import { type Emptied, findEmptied, hasLostData } from '../../../facts/storage/emptied.ts';
 import {
   type ZxidPosition,
   type Rollback,
@@ -36,7 +37,7 @@ export const lostWrites: Rule = {
   doc: {
     title: 'Committed writes were lost',
     evidence:
-      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). The loss is probable if the leader started with another `dataLogDir`, and replayed no transaction after its snapshot. Without the earlier logs, the loss is probable if the service starts empty and then keeps refusing clients that have seen a newer zxid, or if all pods start empty after earlier ones ran. The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
+      "A server leads, or runs standalone, from a lower zxid than it had committed before. Or it takes over a leader's data that ends before that zxid (`Truncating log to get in sync with the leader`, a DIFF or a snapshot). The loss is probable if the leader started with another `dataLogDir`, and replayed no transaction after its snapshot. Without the earlier logs, the loss is probable if the service starts empty and then keeps refusing clients that have seen a newer zxid, if all pods start empty after earlier ones ran, or if a former standalone server joins empty ones that already have a leader. The resync of one emptied server and the truncation of uncommitted proposals lose nothing, and are not reported.",
     lookalike:
       'Proposals that were never committed. A server that gives up newer transactions is reported, as a possible loss, only if a server with replaced data helped to elect the leader. A new ensemble at the address of an old one also refuses its clients.',
     fix: 'Restart no client yet. [Restore](#restore) the data from a server that has not joined since, or from a backup. After a change of directory, [repair the files](#repair-the-files): go back to the former one, and set later snapshots aside. Keep `dataDir` on a persistent volume, and out of `/tmp`.',
@@ -191,7 +192,7 @@ function recover(
           formatTargets(deployment, survivors),
         ),
       t('Go on only if data that you need is still missing.'),
-      changes.length === 0 && t('Find out why, such as a dataDir that is not persistent or not mounted.'),
+      changes.length === 0 && findOutWhy(deployment),
     ),
   };
   if (changes.length === 0 || survivors.length > 0 || !isOneLoss) return restore(deployment, opening);
@@ -217,10 +218,19 @@ function recover(
   );
 }
 
+function findOutWhy(deployment: Deployment): string {
+  if (lacksClaims(deployment))
+    return t('Give dataDir a PVC in any case, or the next new pod may start empty too.');
+  return hasClaimedVolumes(deployment)
+    ? t('Find out whether the PVCs were replaced. A former volume may still exist.')
+    : t('Find out why, such as a dataDir that is not persistent or not mounted.');
+}
+
 async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefined> {
   const emptied = await findEmptied(cluster);
   if (!emptied) return undefined;
   const { start, refusal, earlier, until } = emptied;
+  if (emptied.outvoted) return [outvotedLoss(emptied, emptied.outvoted, cluster)];
   const { dataDir } = await directoriesAt(start.server, start.at);
   return [
     {
@@ -248,6 +258,43 @@ async function likelyLoss(cluster: Cluster): Promise<ProblemFinding[] | undefine
       ],
     },
   ];
+}
+
+/** A server that takes over a leader's snapshot keeps its older files until they are purged. */
+function outvotedLoss({ start, until }: Emptied, vote: ZxidPosition, { servers }: Cluster): ProblemFinding {
+  const name = serverName(vote.line.server);
+  const opening = {
+    warning: sentences(
+      t(
+        'The only copy of the lost data is in the older files of {0}, so save those now, before a purge deletes them.',
+        name,
+      ),
+      keepClientsRunning(),
+    ),
+    note: t(
+      'The copy of {0} shows the lost znodes only without its newer files. In a duplicate of it, keep only the snapshot and log files whose suffix has at most 8 digits. That is the backup to restore.',
+      name,
+    ),
+  };
+  return {
+    certainty: 'likely',
+    from: start.at,
+    to: until,
+    count: 1,
+    servers,
+    label: t('Data lost'),
+    sentences: [
+      t('ZooKeeper probably lost all its data.'),
+      t('Empty servers elected a leader without {0}, whose older files have the only copy.', name),
+      t('It had loaded zxid {0}, and then took over their database.', zxidOf(vote)),
+    ],
+    hedgedTexts: ['sentences'],
+    fix: (deployment) => restore(deployment, opening, { needsBackup: true }),
+    evidence: [
+      asEvidence(start, t('{0} found no data', serverName(start.server))),
+      asEvidence(vote.line, t('{0} had reached zxid {1}', name, zxidOf(vote))),
+    ],
+  };
 }
 
 async function possibleLoss(cluster: Cluster): Promise<ProblemFinding[]> {

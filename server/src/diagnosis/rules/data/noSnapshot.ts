@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { repairData, tryFirst } from '../../../advice/dataPlan.ts';
 import { formatTargets, isStandalone } from '../../../advice/deployment.ts';
 import { supports } from '../../../advice/names.ts';
+import { hasClaimedVolumes } from '../../../advice/pods.ts';
 import { changeSetting } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { SERVER_FAILURES } from '../../../zookeeper/exceptions/serverFailures.ts';
@@ -73,10 +74,11 @@ const noSnapshotFix =
       }),
     ];
     const shortcuts = [
-      t(
-        'Check that the volume for dataDir is mounted on {0}. If it was not, only mount it and restart.',
-        formatTargets(deployment, servers),
-      ),
+      !hasClaimedVolumes(deployment) &&
+        t(
+          'Check that the volume for dataDir is mounted on {0}. If it was not, only mount it and restart.',
+          formatTargets(deployment, servers),
+        ),
       isUpgradePossible &&
         !isStandalone(deployment) &&
         deployment.hasQuorumWithout(servers) === undefined &&

@@ -1,5 +1,5 @@
 import { t } from '@vscode/l10n';
-import { restart } from '../../../advice/restart.ts';
+import { applyToPods, restart } from '../../../advice/restart.ts';
 import { heapName } from '../../../advice/settings.ts';
 import { maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
 import { fromEndReports, restartCountDetail } from '../../reportedExits.ts';
@@ -42,7 +42,7 @@ export const oomKilled: Rule = {
                   : t('{0} (its heap may grow to {1} MB)', heapName(deployment, servers), heapMb),
               ),
         ),
-        restart(deployment, servers),
+        pod ? applyToPods(deployment, servers) : restart(deployment, servers),
       ],
     };
   }),

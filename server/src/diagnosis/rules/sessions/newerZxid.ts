@@ -1,10 +1,12 @@
 import { t } from '@vscode/l10n';
 import { restoreBeforeClients } from '../../../advice/clients.ts';
+import { sentences } from '../../../advice/step.ts';
+import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { lossEvidence } from '../../../facts/sessions/disruption.ts';
+import { type Disruption, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
-import { isDataBack } from '../../../facts/storage/emptied.ts';
-import type { Rule } from '../../rule.ts';
+import { findEmptied, isDataBack } from '../../../facts/storage/emptied.ts';
+import type { Rule, SessionFinding } from '../../rule.ts';
 import { findDataLoss } from '../data/lostWrites.ts';
 
 export const newerZxid: Rule = {
@@ -14,7 +16,7 @@ export const newerZxid: Rule = {
   doc: {
     title: 'The session cannot reconnect, because the client is ahead of the servers',
     evidence:
-      "`Refusing session … as it has seen zxid` for the client's connections, and the client does not get in again.",
+      "`Refusing session … as it has seen zxid` for the client's connections, and the client does not get in again. Or its session is older than the empty servers that outvoted its own.",
     lookalike: "The refusal of another client at the same time. The client's address in its own log decides.",
     fix: 'Restart no client until the data is [restored](#restore), or known not to be needed. Then restart those that are still refused.',
   },
@@ -22,7 +24,7 @@ export const newerZxid: Rule = {
     // `isExact` means that the refusals name this session, or the address and port of one of its connections.
     const { messages = [], isExact } = (await zxidRefusals(disruption, cluster)) ?? {};
     const [first] = messages;
-    if (!first) return undefined;
+    if (!first) return findForgottenSession(disruption, cluster);
     const loss = await findDataLoss(cluster);
     const isBack = await isDataBack(messages);
     const matchesOnlyByTime = !isExact && disruption.client?.address === undefined;
@@ -51,3 +53,27 @@ export const newerZxid: Rule = {
     };
   },
 };
+
+/** Finds a session of a standalone server, which the empty servers that replaced it did not know. */
+async function findForgottenSession(
+  disruption: Disruption,
+  cluster: Cluster,
+): Promise<SessionFinding | undefined> {
+  const { outcome, startedAt, from, to } = disruption;
+  if (outcome !== 'expired' || startedAt === undefined) return undefined;
+  const emptied = await findEmptied(cluster);
+  if (!emptied?.outvoted || startedAt >= emptied.start.at || to < emptied.start.at || from > emptied.until)
+    return undefined;
+  const loss = await findDataLoss(cluster);
+  return (
+    loss && {
+      certainty: 'likely',
+      servers: [],
+      label: t('Client ahead of the server'),
+      text: t('the new servers did not know that session'),
+      detail: sentences(...loss.sentences.slice(1)),
+      fix: (deployment) => loss.fix(deployment, loss.servers),
+      evidence: [...loss.evidence, lossEvidence(disruption)],
+    }
+  );
+}

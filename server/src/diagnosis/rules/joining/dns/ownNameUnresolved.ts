@@ -5,6 +5,7 @@ import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { changeSetting } from '../../../../advice/settings.ts';
 import { type Advice, sentences } from '../../../../advice/step.ts';
 import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.ts';
+import type { Message } from '../../../../facts/messages/messages.ts';
 import { capitalised, serverName } from '../../../../facts/names.ts';
 import { lastAddressIn } from '../../../../facts/peers/addresses.ts';
 import { DNS_SETTLING_MS, failedCallbacks } from '../../../../facts/peers/dials.ts';
@@ -15,6 +16,7 @@ import {
   elapsedMs,
   startErrors,
 } from '../../../../facts/peers/joinLog.ts';
+import { startupOf } from '../../../../facts/peers/peers.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { configEvidence, dialEvidence, failedStartFields, podNameNote } from '../findingParts.ts';
@@ -24,7 +26,7 @@ import { configEvidence, dialEvidence, failedStartFields, podNameNote } from '..
  * running.
  */
 const fixFor =
-  (name: string | undefined): Advice =>
+  (name: string | undefined, keepsTrying = false): Advice =>
   (deployment, servers) => {
     const hosts = name === undefined ? [] : [name];
     const resolveText =
@@ -38,7 +40,8 @@ const fixFor =
           );
     return [
       lookUpHosts(sentences(resolveText, podNameNote(deployment, hosts)), hosts, servers),
-      supports(deployment, 'electionPortBindRetry', servers) === true &&
+      !keepsTrying &&
+        supports(deployment, 'electionPortBindRetry', servers) === true &&
         // Up to 3.6.2, a retry on that branch never looks the name up again, so the server would hang (ZOOKEEPER-3991).
         !deployment.members.some(({ version }) => /^3\.6\.[0-2]$/.test(version?.join('.') ?? '')) &&
         changeSetting(deployment, servers, 'electionPortBindRetry', 0, {
@@ -47,6 +50,9 @@ const fixFor =
       restartIfStillOut(deployment, servers),
     ];
   };
+
+const retriesForEver = async ({ server, at }: Pick<Message, 'server' | 'at'>): Promise<boolean> =>
+  (await startupOf(server, at)).some(({ text }) => text.endsWith('bind maximum retries is infinite'));
 
 export const ownNameUnresolved: ExcerptRule = {
   id: 'dns/own-name-unresolved',
@@ -98,7 +104,7 @@ export const ownNameUnresolved: ExcerptRule = {
         label,
         verbPhrase: t('could not resolve its own host name (DNS), so it could not open its port'),
         verbPhraseForAll: () => t('could not resolve their own host names (DNS)'),
-        fix: fixFor((await boundAddress(error, outage, cluster))?.name),
+        fix: fixFor((await boundAddress(error, outage, cluster))?.name, await retriesForEver(error)),
       };
     const dials = await failedCallbacks(outage, cluster, 'unresolved');
     const last = dials.at(-1);
