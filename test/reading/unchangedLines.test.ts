@@ -65,6 +65,7 @@ function volatileExport(random: () => number, oddLines: readonly string[]): stri
 async function decodeAllAndFiltered(
   text: string,
   minLines: number,
+  isFiltered = true,
 ): Promise<{ all: LogRecord[]; filtered: LogRecord[] }> {
   const dialect = dialectOf(tcpmon, text.slice(0, 60_000));
   const source = sourceOf(Buffer.from(text));
@@ -72,8 +73,8 @@ async function decodeAllAndFiltered(
   return withBlocks({ source, dialect, timeIndex, signal: undefined }, async (blocks) => {
     const positions: HeaderPosition[] = [];
     for (let index = 0; index < timeIndex.count; index++) {
-      const { starts } = await blocks.readChangedLines(index);
-      starts.forEach((_, header) => positions.push({ index, header, isFiltered: true }));
+      const { starts } = await (isFiltered ? blocks.readChangedLines(index) : blocks.at(index));
+      starts.forEach((_, header) => positions.push({ index, header, isFiltered }));
     }
     const all = await blocks.decode(positions);
     return { all, filtered: await blocks.decode(await blocks.filterChanges(positions, minLines)) };
@@ -106,6 +107,17 @@ it('every change is reported even though unchanged lines are skipped', async () 
   }
   assert.ok(changes > 150, `${changes} changes`);
   assert.ok(keptShare < 0.6, `${Math.round(keptShare * 100)} % of the lines are left`);
+});
+
+it('unchanged lines are skipped on a quiet host too, whose blocks are read whole', async () => {
+  const random = seeded(30);
+  for (const lineEnd of ['\n', '\r\n']) {
+    const text = volatileExport(random, []).replaceAll('\n', lineEnd);
+    const { all, filtered } = await decodeAllAndFiltered(text, 2, false);
+    assert.ok(significant(all).length > 0);
+    assert.deepEqual(significant(filtered), significant(all));
+    assert.ok(filtered.length < all.length / 2, `${filtered.length} of ${all.length} lines are left`);
+  }
 });
 
 it('nothing is skipped if a line is irregular', async () => {
