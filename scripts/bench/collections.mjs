@@ -13,6 +13,7 @@ import { checkCount, medianRuns } from './workloads.mjs';
 
 const HOURS = 4;
 const OUTAGES = 4;
+const FIRST_OUTAGE = new Date(START + 1_800_000).toISOString();
 /** With this many clients, tcpmon's compressed files of a host have 100 MB. */
 const FULL = { name: 'full', clients: 460, captureBytes: 500e6 };
 const SMALL = { name: 'small', clients: 3, captureBytes: 25e6 };
@@ -28,32 +29,40 @@ export async function collection(run) {
     throw new Error(
       `the causes are ${causes} in the full collection, and ${expectedCauses} in the small one`,
     );
-  const [{ seconds, peak }] = await medianRuns({ ...run, against: undefined }, [['incidents', full]]);
+  const alone = { ...run, against: undefined };
+  const [listed] = await medianRuns(alone, [['incidents', full]]);
+  const [correlated] = await medianRuns(alone, [['correlate', full, '--at', FIRST_OUTAGE]]);
   const editor = await firstCorrelation(run.server, full);
   return [
-    row('A collection of five full hosts: `incidents`', seconds, peak),
-    row('The same in the editor: first correlation', editor.seconds, editor.peak),
+    row('A collection of five full hosts: `incidents`', listed),
+    row('The same: `correlate`', correlated),
+    row('The same in the editor: first correlation', editor),
   ];
 }
 
-const row = (label, seconds, peak) =>
-  figure(label, `${seconds.toFixed(1)} s, ${megabytes(peak)}`, `≤ ${megabytes(MAX_PEAK)}`, peak <= MAX_PEAK);
+const row = (label, { seconds, cpu, peak }) =>
+  figure(
+    label,
+    `${seconds.toFixed(1)} s, CPU ${cpu.toFixed(1)} s, ${megabytes(peak)}`,
+    `≤ ${megabytes(MAX_PEAK)}`,
+    peak <= MAX_PEAK,
+  );
 
 /** Correlates the first outage in a new server, which has to extract the archives for that. */
 async function firstCorrelation(program, folder) {
   const storage = `${folder}-storage`;
   const server = new LanguageServer(program);
   await server.initialize(folder, { storage });
-  const time = new Date(START + 1_800_000).toISOString();
   const startedAt = performance.now();
-  const answer = await server.execute('logLens.correlate', { time, scope: 'workspace' });
+  const answer = await server.execute('logLens.correlate', { time: FIRST_OUTAGE, scope: 'workspace' });
   const seconds = (performance.now() - startedAt) / 1000;
   const peak = server.memory('VmHWM');
+  const cpu = server.cpu();
   await server.stop();
   rmSync(storage, { recursive: true, force: true });
   if (new Set(answer.logs.map(({ node }) => node)).size < SERVERS.length)
     throw new Error(`every host should answer: ${JSON.stringify(answer).slice(0, 400)}`);
-  return { seconds, peak };
+  return { seconds, cpu, peak };
 }
 
 /** Generates the archives once. Needs zstd, gzip and tar. */

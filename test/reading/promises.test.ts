@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { mapConcurrently } from '../../server/src/reading/promises.ts';
+import { mapConcurrently, oneAtATime } from '../../server/src/reading/promises.ts';
 
 /** Keeps this thread busy for `ms` milliseconds. */
 function work(ms: number): void {
@@ -21,4 +21,18 @@ describe('mapConcurrently', () => {
     clearInterval(timer);
     assert.ok(turns > 1, `${turns} turns`);
   });
+});
+
+it('a queue begins work only after the previous has ended, also in a failure', async () => {
+  const inTurn = oneAtATime();
+  const events: string[] = [];
+  const first = inTurn(async () => {
+    await new Promise((resolve) => setImmediate(resolve));
+    events.push('first');
+    throw new Error('damaged');
+  });
+  const second = inTurn(() => Promise.resolve(events.push('second')));
+  await assert.rejects(first, /damaged/);
+  await second;
+  assert.deepEqual(events, ['first', 'second']);
 });

@@ -22,6 +22,17 @@ export async function mapConcurrently<Item, Result>(
   return results;
 }
 
+/** Creates a queue that runs one piece of work at a time. A failure rejects only its own call. */
+export function oneAtATime(): <Result>(work: () => Promise<Result>) => Promise<Result> {
+  const ignore = (): void => undefined;
+  let last = Promise.resolve();
+  return (work) => {
+    const result = last.then(work);
+    last = result.then(ignore, ignore);
+    return result;
+  };
+}
+
 /**
  * Waits up to `ms` for work, and returns undefined if it takes longer. The work then continues. Rejects if
  * the work fails during the wait.
