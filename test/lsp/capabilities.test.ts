@@ -3,7 +3,7 @@ import { after, describe, it } from 'node:test';
 import type { ClientCapabilities, Hover } from 'vscode-languageserver/node';
 import { gcLog, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { type Client, connectClient } from '../support/lspClient.ts';
+import { type Client, connectClient, HOVER_AGAIN } from '../support/lspClient.ts';
 
 const clients: Client[] = [];
 after(() => {
@@ -24,7 +24,8 @@ async function connectEditor(capabilities: ClientCapabilities, settings?: unknow
   const hover = async (part: string): Promise<Hover['contents'] | undefined> => {
     const position = { line: 0, character: TEXT.indexOf(part) + 1 };
     const params = { textDocument: { uri }, position };
-    return (await client.connection.sendRequest<Hover | null>('textDocument/hover', params))?.contents;
+    const result = await client.connection.sendRequest<Hover | null>('textDocument/hover', params);
+    return JSON.stringify(result).includes(HOVER_AGAIN) ? hover(part) : result?.contents;
   };
   return { client, hover };
 }

@@ -34,7 +34,7 @@ async function hoversAroundScan(
 ): Promise<(string | undefined)[]> {
   const resume = stallScans(context);
   await client.open(uri, LINE);
-  const during = await client.hover(uri, 0, 12);
+  const during = await client.firstHover(uri, 0, 12);
   resume();
   await client.execute('logLens.correlate', { uri, line: 0 });
   return [during, await client.hover(uri, 0, 12)];
@@ -65,6 +65,15 @@ describe('the time zone in a hover, before the other logs have been found', () =
     );
     assert.match(during, PENDING);
     assert.match(after, /\+08:00 from the nearby/);
+  });
+
+  it('is the one that was found before, if a later scan is slow', async (context) => {
+    const folder = new LogFolder(WITH_GC_LOG);
+    const client = await connectClient({ folders: [folder] });
+    const uri = folder.uri('zk-9/zookeeper.log');
+    await hoversAroundScan(context, client, uri);
+    stallScans(context);
+    assert.match((await client.firstHover(uri, 0, 12)) ?? '', /\+08:00 from the nearby/);
   });
 
   it('is final if the user has set it', async (context) => {

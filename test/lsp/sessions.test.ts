@@ -83,9 +83,9 @@ describe('a hover on a session id that occurs in the logs', () => {
       return this.sessions.all();
     });
     const { line, character } = positionOf(SERVER_9_LOG, ids.falselyExpired);
-    const text = visibleLines((await client.hover(folder.uri(SERVER_9_LOG), line, character)) ?? '').join(
-      '\n',
-    );
+    const text = visibleLines(
+      (await client.firstHover(folder.uri(SERVER_9_LOG), line, character)) ?? '',
+    ).join('\n');
     assert.match(text, /closed by the client/);
     assert.doesNotMatch(text, /still being read/);
   });

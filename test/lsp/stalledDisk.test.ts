@@ -52,7 +52,7 @@ it('while a disk stalls, hovers and cancellation still work, and the answer is c
   const awaited = client.connection.sendRequest<Correlation>('workspace/executeCommand', params);
   await stalled;
 
-  assert.match(JSON.stringify(await client.hover(uri, 0, 12)), /UTC/);
+  assert.match(JSON.stringify(await client.firstHover(uri, 0, 12)), /UTC/);
   source.cancel();
   await assert.rejects(cancelled, { code: LSPErrorCodes.RequestCancelled });
 

@@ -52,7 +52,7 @@ describe('one request', async () => {
   const params = { textDocument: { uri }, position: { line, character: 3 } };
   const context = { includeDeclaration: true };
   const requests: Record<string, () => Promise<unknown>> = {
-    hover: () => client.hover(uri, line, 3),
+    hover: () => client.firstHover(uri, line, 3),
     correlation: () => client.execute('logLens.correlate', { uri, line, scope: 'workspace' }),
     references: () => client.connection.sendRequest('textDocument/references', { ...params, context }),
     records: () => client.execute('logLens.records', { uri }),

@@ -1,3 +1,4 @@
+import { t } from '@vscode/l10n';
 import { PassThrough } from 'node:stream';
 import {
   type ClientCapabilities,
@@ -15,6 +16,9 @@ import {
 import { serve } from '../../server/src/lsp/server.ts';
 import { WorkspaceThread } from '../../server/src/lsp/thread/workspaceThread.ts';
 import type { LogFolder } from './logFolder.ts';
+
+export const HOVER_AGAIN = 'The logs are still being read. Hover again in a moment.';
+const MAX_HOVERS = 400;
 
 /** The configuration of a simulated editor. */
 export interface EditorOptions {
@@ -53,6 +57,9 @@ export interface Client {
   settings: unknown;
   open(uri: string, text: string, version?: number): Promise<void>;
   close(uri: string): Promise<void>;
+  /** The answer to one hover, which may be provisional. */
+  firstHover(uri: string, line: number, character: number): Promise<string | undefined>;
+  /** Hovers again while the answer asks for that. */
   hover(uri: string, line: number, character: number): Promise<string | undefined>;
   execute(command: string, argument?: unknown): Promise<unknown>;
   dispose(): void;
@@ -124,6 +131,12 @@ export async function initialize(
       }),
     close: (uri) => connection.sendNotification('textDocument/didClose', { textDocument: { uri } }),
     async hover(uri, line, character) {
+      for (let tries = 1; ; tries++) {
+        const text = await client.firstHover(uri, line, character);
+        if (!text?.includes(t(HOVER_AGAIN)) || tries === MAX_HOVERS) return text;
+      }
+    },
+    async firstHover(uri, line, character) {
       const params = { textDocument: { uri }, position: { line, character } };
       const result = await connection.sendRequest<Hover | null>('textDocument/hover', params);
       return result ? (result.contents as { value: string }).value : undefined;

@@ -48,7 +48,7 @@ async function askAt<Answer>(
 }
 
 /** A hover waits only briefly for logs that are still being read. */
-const HOVER_ATTEMPTS = 20;
+const HOVER_ATTEMPTS = 200;
 
 /** Checks a hover, once the logs have been analysed. */
 export async function* checkHover(check: Cursor & Patterns, product: Product): Failures {
@@ -59,7 +59,7 @@ export async function* checkHover(check: Cursor & Patterns, product: Product): F
         textDocument: { uri },
         position,
       });
-      if (hover) return hover.contents.value;
+      if (hover && !hover.contents.value.includes('Hover again')) return hover.contents.value;
     }
     return '';
   });

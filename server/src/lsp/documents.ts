@@ -7,6 +7,7 @@ import { readOnlyIds } from '../files/excerpts/notesLog.ts';
 import { isFromOtherProgram, isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
 import { partAt } from '../files/partAt.ts';
 import { viewThrough } from '../files/slices/sliceView.ts';
+import { cached } from '../log/cached.ts';
 import type { Clock } from '../log/clock.ts';
 import { withPlainSpaces } from '../log/copiedText.ts';
 import type { Dialect } from '../log/format.ts';
@@ -15,6 +16,8 @@ import { quotesIds } from '../protocol/notes.ts';
 import { waitUpTo } from '../reading/promises.ts';
 import { findDatedLog, type DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { isNewLine } from '../workspace/clocks/withNewLines.ts';
+import { clocksOf } from '../workspace/clocks/zones.ts';
+import type { Settings } from '../workspace/settings.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
@@ -197,7 +200,20 @@ export async function withClock(
   const clock = snapshot.isPartial ? asProvisional(datedLog.clock) : datedLog.clock;
   const log = document.log.parts ? document.log : datedLog.log;
   const dialect = dialectFor(log, parseSliceUri(document.uri));
+  // The clock of a log that got its dates from others does not fit the stamps that its lines alone give.
+  if (log.dialect === document.log.dialect) lastClocks(snapshot.settings).set(document.log, clock);
   return { ...document, snapshot, log, dialect, clock, zones: logs.map((entry) => entry.clock.zone.name) };
+}
+
+/** The clock that was last found for each open log, under some settings. */
+const lastClocks = cached(() => new WeakMap<LogFile, Clock>());
+
+/** Returns the clock that {@link withClock} last found, or else the one that the log and the settings give. */
+export async function lastKnownClock(log: LogFile, settings: Settings): Promise<Clock | undefined> {
+  const last = lastClocks(settings).get(log);
+  if (last) return last;
+  const own = (await clocksOf([log], settings)).get(log.uri);
+  return own && asProvisional(own);
 }
 
 /** Marks an assumed time zone as provisional. A log that has not been found yet may show the real one. */

@@ -12,27 +12,11 @@ import { inDocumentLines } from '../files/excerpts/documentLines.ts';
 import type { SystemProblem } from '../protocol/bundle.ts';
 import { TooManyFiles } from '../workspace/workspace.ts';
 import { Background } from './background.ts';
-import type { Context, Handler } from './context.ts';
+import type { Context, Delegate, Handler, RawRequest } from './context.ts';
 import { Editor } from './editor.ts';
 import { FollowUp } from './followUp.ts';
 import { withCanonicalUris } from './incomingUris.ts';
 import { commandRequests, type Request, requests } from './requests.ts';
-
-/** A request as the editor sent it. */
-export interface RawRequest {
-  readonly method: string;
-  readonly params: unknown;
-}
-
-/**
- * A second server that takes over the requests that need all logs, once there are `fileLimit` files or more.
- */
-export interface Delegate {
-  readonly fileLimit: number;
-  /** Opens the logs before the first request. */
-  start(): void;
-  answer(request: RawRequest, token: CancellationToken): Promise<unknown>;
-}
 
 /** Options for running work in threads. Without them, everything runs on the calling thread. */
 export interface ServerOptions {
@@ -48,8 +32,14 @@ export interface ServerOptions {
 export function serve(connection: Connection, { indexer, delegateFor }: ServerOptions = {}): Editor {
   const background = new Background();
   const editor = new Editor(connection, indexer);
-  const context = { connection, editor, background, followUp: new FollowUp(connection, background) };
   const delegate = delegateFor?.(editor);
+  const context = {
+    connection,
+    editor,
+    background,
+    delegate,
+    followUp: new FollowUp(connection, background),
+  };
   if (delegate) editor.workspace.fileLimit = delegate.fileLimit;
   editor.onReady = () =>
     void editor.workspace.snapshot().catch((error: unknown) => {

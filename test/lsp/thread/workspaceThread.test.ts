@@ -111,9 +111,27 @@ describe('the workspace thread', () => {
     await params;
     const column = incident['node9/zookeeper.log'].indexOf('@') - 2;
     assert.equal(await client.hover(uri, 0, column), (await plain!.hover(uri, 0, column)) ?? 'a hover');
+    assert.match(
+      (await client.firstHover(uri, 0, 12)) ?? '',
+      /^\*\*2023-10-24 10:30:00\.050 \+08:00.*until the next entry.*Hover again in a moment\.$/s,
+    );
     source.cancel();
     await assert.rejects(answer, { code: LSPErrorCodes.RequestCancelled });
     await cancelled;
+  });
+
+  it('gives a repeated hover the answer that came too late for the first', async (context) => {
+    const scripts = new LogFolder({
+      'slow.js': `const { parentPort } = require('node:worker_threads');
+        const result = Buffer.from(JSON.stringify({ contents: { value: 'complete' } }));
+        parentPort.on('message', ({ id, method }) => {
+          if (method === 'textDocument/hover')
+            setTimeout(() => parentPort.postMessage({ jsonrpc: '2.0', id, result }), 500);
+        });`,
+    });
+    const client = await opened(scripts.at('slow.js'));
+    context.after(() => client.dispose());
+    assert.equal(await client.hover(uri, 0, 12), 'complete');
   });
 
   it('fails a request if the thread exits, and starts a new thread for the next', async (context) => {

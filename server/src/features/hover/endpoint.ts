@@ -31,21 +31,15 @@ export function explainEndpoint(
     return renderCard(token.explanation, popup);
   const { connection, nameOf, filterLink, server } = otherLogs;
   const ownerRows: PopupRow[] = server ? [[t('Belongs to'), addressOwnerText(server)]] : [];
-  const details =
-    connection === undefined
-      ? { rows: [], notes: [] }
-      : connection === 'reading'
-        ? {
-            rows: [[t('Connection'), t('The logs are still being read. Hover again in a moment.')] as const],
-            notes: [],
-          }
-        : connectionDetailRows(connection, { zone: clock.zone.name, nameOf });
+  const details = connection
+    ? connectionDetailRows(connection, { zone: clock.zone.name, nameOf })
+    : { rows: [], notes: [] };
   const loopbackNotes = LOOPBACK.test(token.endpoint.host)
     ? [t("This is a loopback address. The same address in another host's logs refers to a different socket.")]
     : [];
   const content: Card = {
     title,
-    remark: typeof connection === 'object' ? retransmissionText(connection) : '',
+    remark: connection ? retransmissionText(connection) : '',
     rows: [
       ...ownerRows,
       ...rows.map(([label, value]): PopupRow => [label, value, 'optional']),
@@ -54,8 +48,7 @@ export function explainEndpoint(
     optionalNotes: notes,
     notes: [...details.notes, ...loopbackNotes],
   };
-  const peerEnd =
-    token.peer ?? (typeof connection === 'object' ? otherEnd(connection, token.endpoint) : undefined);
+  const peerEnd = token.peer ?? (connection && otherEnd(connection, token.endpoint));
   const { from, to } = connectionWindowAround(clock.toInstant(stamp));
   const packets = { ends: [...(peerEnd ? [peerEnd] : []), token.endpoint], from, to };
   const filter = wiresharkFilter(packets);

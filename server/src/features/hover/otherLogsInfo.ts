@@ -16,13 +16,12 @@ export interface ConnectionDetails extends ConnectionsAround {
 
 /** The information from other logs that a hover shows. Fields that do not apply to the token are absent. */
 export interface OtherLogsInfo {
-  /** `reading` while the logs are being read. */
-  readonly connection?: ConnectionDetails | 'reading';
+  readonly connection?: ConnectionDetails;
   /** The server with this address, if known. */
   readonly server?: AddressOwner;
-  readonly epoch?: EpochInfo | 'reading';
+  readonly epoch?: EpochInfo;
   /** The GC pauses during a ping. Absent if the ping is shorter than the shortest relevant pause. */
-  readonly pingGc?: PingGc | 'reading';
+  readonly pingGc?: PingGc;
   /** Returns the display name of a log. */
   readonly nameOf: (uri: string) => string;
   /** Builds the link that copies a filter for these packets. Present if the editor has the command. */

@@ -51,9 +51,7 @@ interface GcFinding {
   readonly covers?: boolean;
 }
 
-function gcFinding(gc: PingGc | 'reading', nameOf: (uri: string) => string): GcFinding {
-  if (gc === 'reading')
-    return { remark: '', row: ['GC', t('The logs are still being read. Hover again in a moment.')] };
+function gcFinding(gc: PingGc, nameOf: (uri: string) => string): GcFinding {
   const { verdict, span, isApproximate } = gc;
   const withCertainty = (text: string): string => (isApproximate ? t('probably {0}', text) : text);
   const pauses = (verdict?.pauses ?? []).filter((pause) => overlap(pause, span) > 0);

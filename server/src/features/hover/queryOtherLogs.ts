@@ -15,14 +15,9 @@ import { findEpoch } from './epoch.ts';
 import type { OtherLogsInfo } from './otherLogsInfo.ts';
 import { gcDuringPing } from './pingDelay.ts';
 
-/** How long a hover waits for the other logs. Reading continues afterwards, for the next hover. */
-const HOVER_WAIT_MS = 150;
-/** The wait for a hover on a ping's duration. It is longer, because the whole answer comes from GC logs. */
-const PING_WAIT_MS = 1_000;
-
 type LocatedToken = NonNullable<ReturnType<typeof tokenAt>>;
 
-/** Collects what the other logs show about a token. Results that take too long are marked as `reading`. */
+/** Collects what the other logs show about a token. */
 export async function queryOtherLogs(
   snapshot: Snapshot,
   filterLink: OtherLogsInfo['filterLink'],
@@ -48,25 +43,20 @@ export async function queryOtherLogs(
       ]);
       return { ...around, skippedNote: all.skippedNote, ...(packets ? { packets } : {}) };
     });
-    const [connection, ensemble] = await Promise.all([
-      resultOrReading(pendingDetails),
-      waitUpTo(HOVER_WAIT_MS, snapshot.ensemble()),
-    ]);
-    const server =
-      ensemble && (ensembleOfLog(ensemble, log.uri) ?? ensemble).addresses.serverAt(formatEndpoint(end));
+    const [connection, ensemble] = await Promise.all([pendingDetails, snapshot.ensemble()]);
+    const server = (ensembleOfLog(ensemble, log.uri) ?? ensemble).addresses.serverAt(formatEndpoint(end));
     return { ...base, connection, ...(server && { server }) };
   }
   if (token.kind === 'zxid' && token.zxid !== 0n && token.zxid < 1n << 63n) {
     const { epoch } = readZxid(token.zxid);
-    const all = await resultOrReading(snapshot.ensemble());
-    if (all === 'reading') return { ...base, epoch: all };
+    const all = await snapshot.ensemble();
     const logEnsemble = ensembleOfLog(all, log.uri);
     const history = incidentsIfReady(snapshot.forLog(log.uri))?.history;
     return logEnsemble ? { ...base, epoch: findEpoch(logEnsemble, epoch, history) } : base;
   }
   const ping = token.kind === 'fact' ? token.explanation.ping : undefined;
   if (ping && ping.durationMs >= MIN_PAUSE_MS && stamp !== undefined && Number.isFinite(stamp))
-    return { ...base, pingGc: await resultOrReading(gcDuringPing(snapshot, log, ping, stamp), PING_WAIT_MS) };
+    return { ...base, pingGc: await gcDuringPing(snapshot, log, ping, stamp) };
   return base;
 }
 
@@ -81,12 +71,3 @@ export async function addressesWithinTimeout(
   const all = await waitUpTo(OUTLINE_WAIT_MS, snapshot.ensemble());
   return all && (ensembleOfLog(all, uri) ?? all).addresses;
 }
-
-/**
- * Returns the result of `work`, or 'reading' after `ms`. The work continues, but a later rejection is
- * ignored.
- */
-const resultOrReading = async <Result extends object>(
-  work: Promise<Result>,
-  ms = HOVER_WAIT_MS,
-): Promise<Result | 'reading'> => (await waitUpTo(ms, work)) ?? 'reading';

@@ -25,9 +25,7 @@ export function explainZxid(zxid: bigint, { otherLogs, clock, popup }: HoverCont
   );
 }
 
-function epochRows(epochInfo: EpochInfo | 'reading', zone: string): [string, string][] {
-  if (epochInfo === 'reading')
-    return [[t('Epoch started'), t('The logs are still being read. Hover again in a moment.')]];
+function epochRows(epochInfo: EpochInfo, zone: string): [string, string][] {
   if (epochInfo.leaders.length > 0) {
     return epochInfo.leaders.flatMap((leadership): [string, string][] => [
       [t('Leader'), formatMember(leadership.member)],

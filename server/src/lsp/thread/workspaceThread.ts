@@ -14,8 +14,8 @@ import {
 } from 'vscode-languageserver/node';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { MANY_FILES } from '../../files/discover.ts';
+import type { Delegate, RawRequest } from '../context.ts';
 import type { Editor, EditorState } from '../editor.ts';
-import type { Delegate, RawRequest } from '../server.ts';
 import { EncodedResult } from './encodedResult.ts';
 import { relayProgress } from './progressRelay.ts';
 
