@@ -11,6 +11,7 @@ import { collection } from './collections.mjs';
 import { correlate } from './correlate.mjs';
 import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
+import { firstDrawings } from './firstDrawings.mjs';
 import { parseSize, weeksFolder } from './folders.mjs';
 import { growing } from './growingLogs.mjs';
 import { layouts } from './layouts.mjs';
@@ -74,6 +75,7 @@ const PARTS = {
   transactions,
   znodes,
   timeline,
+  'first-drawings': firstDrawings,
 };
 
 const HELP = `npm run bench [-- OPTIONS]
@@ -82,8 +84,8 @@ const HELP = `npm run bench [-- OPTIONS]
   --rounds 3        how often each part is measured; medians are printed
   --only NAME,NAME  measure only these parts: ${Object.keys(PARTS).join(', ')}
   --dir FOLDER      where the logs are written, once; default: the temporary folder
-  --folder FOLDER   real logs for "small", "incidents", "first-answer", "follow-up" and "requests-folder"; default: samples/incident
-  --against FOLDER  bundles of another build, to compare the terminal's times with
+  --folder FOLDER   real logs for "small", "incidents", "first-answer", "first-drawings", "follow-up" and "requests-folder"; default: samples/incident
+  --against FOLDER  bundles of another build, to compare times with
   --dist FOLDER     bundles to measure; default: build them first
 
 bash is needed, GNU time for the memory, and zstd and tar for backups and recordings.

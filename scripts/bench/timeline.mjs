@@ -23,9 +23,12 @@ export async function timeline({ server: program, rounds }) {
       const server = new LanguageServer(program);
       await server.initialize(SAMPLE);
       const startedAt = performance.now();
-      answer = await server.request('logLens/timeline', {});
-      await show(page, script, answer);
+      let onLanes;
+      const lanes = new Promise((resolve) => (onLanes = resolve));
+      const complete = server.requestWithProgress('logLens/timeline', onLanes);
+      await show(page, script, await Promise.race([lanes, complete]));
       times.push(performance.now() - startedAt);
+      answer = await complete;
       await server.stop();
     }
     const frames = await timeFrames(page, script, withMarks(answer));

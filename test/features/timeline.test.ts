@@ -2,11 +2,13 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { timeline, timelineLine } from '../../server/src/features/timeline/timeline.ts';
+import type { Timeline } from '../../server/src/protocol/index.ts';
 import { unpackTimes } from '../../server/src/protocol/packedTimes.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { incident } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { connectClient } from '../support/lspClient.ts';
 
 const settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
 const at = (time: string): number => Date.parse(`2023-10-24T${time}+08:00`);
@@ -27,6 +29,20 @@ describe('the timeline of a cluster', () => {
       { server: '8 10.255.0.141', serves: [['following', 5_500]], errors: 0, warnings: [151_687] },
       { server: '9 10.255.0.143', serves: [['leading', 5_300]], errors: 0, warnings: [151_666] },
     ]);
+  });
+
+  it('sends its lanes first to an editor that asks for progress, and then the same answer', async (context) => {
+    const folders = [new LogFolder(incident)];
+    const [client, other] = await Promise.all([connectClient({ folders }), connectClient({ folders })]);
+    context.after(() => [client, other].forEach((each) => each.dispose()));
+    const sent: Timeline[] = [];
+    client.connection.onNotification('$/progress', ({ value }: { value: Timeline }) => void sent.push(value));
+    const answer = await client.connection.sendRequest('logLens/timeline', { progressToken: 'lanes' });
+    assert.deepEqual(
+      sent.map(({ lanes }) => lanes.map(({ roles }) => roles.find(({ serving }) => serving)?.role)),
+      [['following', 'leading']],
+    );
+    assert.deepEqual(answer, await other.connection.sendRequest('logLens/timeline', {}));
   });
 
   it('has a lane for a client that lost its session', async () => {

@@ -18,6 +18,7 @@ import {
   axisTop,
   barMs,
   columnsOfLine,
+  hasSeparateValues,
   type PixelColumn,
   type PlottedSeries,
   seriesInView,
@@ -86,10 +87,10 @@ export function paintChart(
   context.restore();
 }
 
-function painterOf({ isSum, name, template }: ChartModel): typeof paintLine {
-  if (isSum) return paintBars;
-  if (template !== undefined) return paintStems;
-  return name === 'silent' ? paintRamps : paintLine;
+function painterOf(chart: ChartModel): typeof paintLine {
+  if (chart.isSum) return paintBars;
+  if (hasSeparateValues(chart)) return paintStems;
+  return chart.name === 'silent' ? paintRamps : paintLine;
 }
 
 const clientColours = ({ theme }: Brush): string[] => [theme.blue, theme.yellow, theme.purple, theme.green];
@@ -142,7 +143,7 @@ function paintBars(brush: Brush, columns: readonly PixelColumn[], colour: string
   }
 }
 
-/** Paints the number of each message by itself, because there is no value between two messages. */
+/** Paints each value by itself. */
 function paintStems({ context }: Brush, columns: readonly PixelColumn[], colour: string, plot: Plot): void {
   context.fillStyle = colour;
   for (const { x, max } of columns) {

@@ -6,6 +6,7 @@ import { roundedLength } from './span.ts';
 
 /** Formats `15 incidents among 5 servers. Press N for the next one.` */
 export function summaryText(model: TimelineModel): string {
+  if (model.provisional) return t('Looking for errors, pauses and causes…');
   const {
     problems: { length },
     omissions = [],

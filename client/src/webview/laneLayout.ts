@@ -23,16 +23,20 @@ const FULL: LaneLayout = { isThin: false, height: 25, role: { y: 3, height: 18 }
 const STRIP_PITCH = 13;
 
 /** Finds the servers that a finding blames or quotes. Planned work, such as a removal, does not count. */
-export function serversInTrouble({ incidents, problems }: Timeline): Set<string | undefined> {
+export function serversInTrouble({ incidents, problems, provisional }: Timeline): Set<string | undefined> {
+  if (provisional) return new Set(provisional.suspects);
   const faults = incidents.filter((incident) => !isPlannedWork(incident));
   const named = [...faults, ...problems].flatMap(({ cause, lines }) => [...cause.servers, ...lines]);
   return new Set([...faults.map(({ first }) => first), ...named].map(({ node }) => node));
 }
 
-/** Lays out a server's row. It is thin unless the server is in trouble, paused or froze. */
-export function layOutLane({ hasLog, hasGcLog, still }: Lane, isInTrouble: boolean): LaneLayout {
+/** Lays out a server's row. It is thin if the server is quiet: not in trouble, and without a pause or freeze. */
+export function layOutLane(
+  { hasLog, hasGcLog }: Pick<Lane, 'hasLog' | 'hasGcLog'>,
+  isQuiet: boolean,
+): LaneLayout {
   const names = [...(hasGcLog ? ['pauses'] : []), ...(hasLog ? ['errors', 'warnings'] : [])];
-  if (names.length === 0 || (!isInTrouble && still.length === 0))
+  if (names.length === 0 || isQuiet)
     return { ...THIN, ...Object.fromEntries(names.map((name) => [name, SHARED_STRIP])) };
   const strip = (index: number): Strip => ({ y: 23 + index * STRIP_PITCH, height: 11 });
   return {

@@ -62,6 +62,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
         page.timeFormatter.end(model),
         page.timeFormatter.offset(model.from),
       );
+      if (model.provisional) elementById('announcement').classList.add('reserved');
       page.refresh();
       page.announceIncident();
       listEnsembles(model);
@@ -116,7 +117,7 @@ function showPendingTarget(): void {
   // An incident's text can be shown before the timeline has loaded.
   if (!page && pendingTarget?.type === 'incident')
     elementById('announcement').textContent = pendingTarget.text;
-  if (!page || !pendingTarget) return;
+  if (!page || page.model.provisional || !pendingTarget) return;
   if (pendingTarget.type === 'message')
     page.showMessage(pendingTarget.template, pendingTarget.instant, pendingTarget.node);
   else if (pendingTarget.type === 'span') page.showSpan(pendingTarget, pendingTarget.text);

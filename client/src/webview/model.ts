@@ -68,8 +68,24 @@ function decodeLanes(timeline: Timeline): LaneModel[] {
     errors: unpackTimes(lane.errors, timeline.from),
     warnings: unpackTimes(lane.warnings, timeline.from),
     pauses: new Pauses(lane.pauses),
-    layout: layOutLane(lane, inTrouble.has(lane.node)),
+    layout: layOutLane(lane, !inTrouble.has(lane.node) && lane.still.length === 0),
   }));
+}
+
+/**
+ * Gives the lanes the order and heights with which they were drawn, so that none moves. They are laid out anew
+ * only if a diagnosed timeline has gained or lost a server or a finding.
+ */
+export function withLanesInPlace(model: TimelineModel, drawn: TimelineModel): TimelineModel {
+  const lists = ['lanes', 'incidents', 'problems'] as const;
+  if (!drawn.provisional && lists.some((list) => model[list].length !== drawn[list].length)) return model;
+  const unplaced = new Map(model.lanes.map((lane) => [lane.node, lane]));
+  const placed = drawn.lanes.flatMap(({ node, layout }) => {
+    const lane = unplaced.get(node);
+    unplaced.delete(node);
+    return lane ? { ...lane, layout: layOutLane(lane, layout.isThin) } : [];
+  });
+  return { ...model, lanes: [...placed, ...unplaced.values()] };
 }
 
 /** Decodes charts, whose times are relative to the start of the timeline. */

@@ -9,7 +9,7 @@ import { adjacentEvents } from './laneEvents.ts';
 import { AXIS_HEIGHT, type Viewport } from './layout.ts';
 import { fillLegend } from './legend.ts';
 import type { LineToOpen, ServerInstant, TimelineNote, ToExtension } from './messages.ts';
-import { type ChartModel, decodeCharts, laneName, type TimelineModel } from './model.ts';
+import { type ChartModel, decodeCharts, laneName, type TimelineModel, withLanesInPlace } from './model.ts';
 import { paintOverlay } from './overlay.ts';
 import { densityOf, OVERVIEW_HEIGHT, paintOverview } from './overview.ts';
 import { paintPicture } from './picture.ts';
@@ -106,10 +106,12 @@ export class TimelinePage {
       ({ from, to }) => selected && from <= selected.to && selected.from <= to,
     );
     const same = model.incidents.findIndex(({ from }) => from === selected?.from);
-    const node = this.model.lanes[this.lane]?.node;
+    const { lanes, noted, provisional } = this.model;
+    const isUntouched = provisional && this.lane === 0;
+    const node = isUntouched ? model.incidents[0]?.first.node : lanes[this.lane]?.node;
     this.view = this.#showsAll ? model : clampSpan(this.view, model);
     this.incident = [same, index].find((found) => found >= 0);
-    this.model = model;
+    this.model = { ...withLanesInPlace(model, this.model), noted };
     this.timeFormatter = new TimeFormatter(model.zone);
     this.#selectLaneOf(node);
     this.#orderCharts();
@@ -264,6 +266,7 @@ export class TimelinePage {
         : incidents.findLastIndex((incident) => incident.from <= to);
     const next = this.incident === undefined ? inView : this.incident + direction;
     if (incidents[next]) this.showIncident(next);
+    else if (this.model.provisional) this.announceIncident();
     else this.announce(direction > 0 ? t('No later incident') : t('No earlier incident'));
   }
 

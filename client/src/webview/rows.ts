@@ -40,11 +40,12 @@ export function rowsOf(model: TimelineModel): PictureRow[] {
   const messages = model.charts.filter(({ template }) => template !== undefined).length;
   const counts: [kind: PictureRow['kind'], end: number, first?: number][] = [
     ['incidents', 1],
-    ['problem', model.problemRows.length],
-    ['changes', Math.min(1, model.changes.length)],
     ['notes', Math.min(1, model.noted.length)],
     ['chart', messages],
     ['server', model.lanes.length],
+    // The servers are drawn before the diagnosis, so the rows that it adds come below them.
+    ['problem', model.problemRows.length],
+    ['changes', Math.min(1, model.changes.length)],
     ['clients', Math.min(1, clients)],
     ['client', clients],
     ['counted', model.counted.length],

@@ -71,6 +71,13 @@ export function spanOfLines(lines: readonly ChartLineModel[]): TimeSpan | undefi
   return ends.length === 0 ? undefined : { from: Math.min(...ends), to: Math.max(...ends) };
 }
 
+/** Whether nothing is known between two values: they are a message's numbers, or that time is not read yet. */
+export function hasSeparateValues({ name, isSum, template, percentRead }: ChartModel): boolean {
+  // A server's GC logs are drawn only once they are read whole.
+  const hasUnreadGaps = percentRead !== undefined && name !== 'heap-after-gc';
+  return !isSum && (template !== undefined || hasUnreadGaps);
+}
+
 /** One server's series, with its visible columns and their highest value. */
 export interface PlottedSeries {
   readonly line: ChartLineModel;
@@ -83,15 +90,16 @@ export interface PlottedSeries {
  * highest.
  */
 export function seriesInView(
-  { lines, isSum, template }: ChartModel,
+  chart: ChartModel,
   selectedNode: string | undefined,
   viewport: Viewport,
 ): PlottedSeries[] {
+  const { lines, isSum } = chart;
   return lines
     .map((line) => {
-      // The numbers of a message are not joined, so one outside the view must not set the scale.
+      // If the values are not joined, one outside the view must not set the scale.
       const columns = columnsOfLine(line, isSum, viewport).filter(
-        ({ x }) => isSum || template === undefined || (x >= plotLeft(viewport) && x <= viewport.width),
+        ({ x }) => !hasSeparateValues(chart) || (x >= plotLeft(viewport) && x <= viewport.width),
       );
       return { line, columns, max: columns.reduce((max, column) => Math.max(max, column.max), 0) };
     })
@@ -108,7 +116,7 @@ export function valueAt(
   at: number,
   viewport: Viewport,
 ): number | undefined {
-  if (!chart.isSum && chart.template !== undefined) {
+  if (hasSeparateValues(chart)) {
     const reach = MARK_WIDTH * msPerPixel(viewport);
     const near = line.values.slice(countBefore(line.times, at - reach), countBefore(line.times, at + reach));
     return near.length === 0 ? undefined : near.reduce((a, b) => Math.max(a, b));

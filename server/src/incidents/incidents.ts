@@ -131,8 +131,11 @@ export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefin
 const clusterOf = async (ensemble: Ensemble, snapshot: Snapshot): Promise<Cluster> =>
   withStaticMembership(await readCluster(ensemble, await snapshot.datedLogs(), snapshot));
 
+/** Builds the servers and their roles, which {@link findIncidents} goes on to diagnose. */
+export const clusterToDiagnose = cachedAsync(clusterOf);
+
 async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
-  const cluster = await clusterOf(ensemble, snapshot);
+  const cluster = await clusterToDiagnose(ensemble, snapshot);
   for (const note of await skippedFileNotes(snapshot)) cluster.omissions.add(note);
   const { outages, notes } = await findAllOutages(cluster);
   await noteGaps(cluster, outages, snapshot.nameOf);

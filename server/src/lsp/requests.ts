@@ -7,14 +7,13 @@ import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
 import { cutSlice, findFromSlice } from '../features/slices/slice.ts';
 import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
-import { timeline, timelineLine } from '../features/timeline/timeline.ts';
+import { timelineLine } from '../features/timeline/timeline.ts';
 import {
   type BundleParams,
   type BundleReadParams,
   bundleRequests,
   commands,
   type CorrelateParams,
-  type EnsembleChoice,
   type EvidenceParams,
   type FindParams,
   type LogDisplayInfoParams,
@@ -26,7 +25,6 @@ import {
   type UpdateOptions,
 } from '../protocol/index.ts';
 import type { PageParams } from '../protocol/page.ts';
-import { readCharts } from './chartRequests.ts';
 import type { Handler } from './context.ts';
 import {
   colours,
@@ -68,6 +66,7 @@ import {
   writeNote,
 } from './mergeRequests.ts';
 import { shareReporter } from './shareRead.ts';
+import { readCharts, readTimeline } from './timelineRequests.ts';
 import { findDefaultZone, listDays, withNotesText } from './timeRequests.ts';
 import { paced } from './paced.ts';
 
@@ -161,9 +160,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.recordText]: request(readRecordText),
   [customRequests.notes]: charged(listNotes),
   [customRequests.noteEntry]: renewing(writeNote),
-  [customRequests.timeline]: charged(async ({ editor }, choice: EnsembleChoice, signal) =>
-    timeline(await editor.workspace.snapshot(undefined, signal), { signal }, choice),
-  ),
+  [customRequests.timeline]: charged(readTimeline),
   [customRequests.charts]: charged(readCharts),
   [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>
     timelineLine(await editor.workspace.snapshot(undefined, signal), params, { signal }),

@@ -5,6 +5,8 @@ export interface ChartsParams extends EnsembleChoice {
   messages?: readonly ChartedMessage[];
   /** Asks for {@link ChartProgress} through `$/progress`. The result still has all charts. */
   progressToken?: string;
+  /** The instant that the user looks at. The progress begins with the incidents nearest to it. */
+  around?: number | undefined;
 }
 
 /** The state of one chart while the logs are read. It replaces the earlier one at its position. */
@@ -41,7 +43,7 @@ export interface Chart {
   clients?: string[];
   /** Servers whose logs are too large to be drawn. */
   leftOut: string[];
-  /** Present only in {@link ChartProgress}, while some servers' lines are missing. */
+  /** Present only in {@link ChartProgress}, while values are missing. */
   percentRead?: number;
 }
 

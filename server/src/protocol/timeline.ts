@@ -1,6 +1,12 @@
+import type { EnsembleChoice } from './ensembleChoice.ts';
 import type { Change, Incident, Problem, ServerName, PauseOrFreeze } from './incidents.ts';
 import type { PackedTimes } from './packedTimes.ts';
 import type { ClientLane } from './session.ts';
+
+export interface TimelineParams extends EnsembleChoice {
+  /** Asks for a provisional {@link Timeline} through `$/progress`, unless the result comes at once. */
+  progressToken?: string;
+}
 
 /** The data for the timeline of the whole cluster. */
 export interface Timeline {
@@ -29,6 +35,11 @@ export interface Timeline {
   omissions?: string[];
   /** Sentences that say what is unknown. */
   notes: string[];
+  /**
+   * Present while the lanes have only their roles, and nothing is diagnosed. `suspects` are the servers that a
+   * finding will probably name.
+   */
+  provisional?: { suspects: string[] };
 }
 
 /** The time zone in which times are shown. */

@@ -49,6 +49,12 @@ describe('a chart of the timeline', () => {
     assert.equal(seriesInView(message, undefined, viewport(450, 550))[0]?.max, 1);
   });
 
+  it('claims no level for a time that is not read yet', () => {
+    const level = { ...chart, isSum: false };
+    assert.equal(valueAt(level, second, 300_000, viewport(0, 600)), 9);
+    assert.equal(valueAt({ ...level, percentRead: 0 }, second, 300_000, viewport(0, 600)), undefined);
+  });
+
   it('ends its y axis at a round value', () => {
     const top = (max: number, unit: string): string => valueText(axisTop(max, unit), unit);
     assert.deepEqual(

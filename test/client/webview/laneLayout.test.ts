@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { summaryText } from '../../../client/src/webview/labels.ts';
 import { isOnStrip } from '../../../client/src/webview/laneLayout.ts';
-import { decodeTimeline } from '../../../client/src/webview/model.ts';
+import { decodeTimeline, type TimelineModel, withLanesInPlace } from '../../../client/src/webview/model.ts';
 import { bottomOf, rowsOf } from '../../../client/src/webview/rows.ts';
-import { timeline } from '../../../server/src/features/timeline/timeline.ts';
+import { provisionalTimeline, timeline } from '../../../server/src/features/timeline/timeline.ts';
 import type { Timeline } from '../../../server/src/protocol/index.ts';
 import { filesOfRun, snapshotOf } from '../../support/recordedRuns.ts';
 
@@ -37,6 +38,25 @@ describe("a server's row in the timeline", () => {
     const frozen = found.lanes.filter(({ still }) => still.length > 0).map(({ myid }) => myid);
     assert.deepEqual(frozen, [2, 4]);
     assert.deepEqual(fullRows({ ...found, incidents, problems: [] }), frozen);
+  });
+
+  it('is drawn before the diagnosis, without an all-clear, and does not move afterwards', async () => {
+    const places = (model: TimelineModel): unknown[] => [
+      [model.from, model.to],
+      model.lanes.map(({ node }) => node),
+      rowsOf(model).filter(({ kind }) => kind === 'server'),
+    ];
+    for (const run of [SAMPLE, 'incidents/rolling-restart']) {
+      const snapshot = await snapshotOf(filesOfRun(run));
+      const lanes = (await provisionalTimeline(snapshot)) ?? assert.fail('no lanes');
+      const first = decodeTimeline(lanes);
+      assert.equal(summaryText(first), 'Looking for errors, pauses and causes…');
+      if (run === SAMPLE) assert.deepEqual(fullRows(lanes), [4, 5]);
+      const complete = decodeTimeline((await timeline(snapshot)) ?? assert.fail('no timeline'));
+      const second = withLanesInPlace({ ...complete, problemRows: [[]] }, first);
+      assert.deepEqual(places(second), places(first), run);
+      assert.deepEqual(places(withLanesInPlace(complete, second)), places(first), run);
+    }
   });
 
   it('has no strip for a log that was not collected', async () => {

@@ -5,8 +5,10 @@ import { newEntries } from '../../../server/src/features/notes/newEntries.ts';
 import { notedLines } from '../../../server/src/features/notes/notedLines.ts';
 import { isSmallEnoughToAnalyse } from '../../../server/src/features/sessions/disruptions.ts';
 import { cutSlice } from '../../../server/src/features/slices/slice.ts';
+import { charts } from '../../../server/src/features/timeline/charts.ts';
 import { withDataFilesAround } from '../../../server/src/files/captures/dataFilesAround.ts';
 import { readMeasureSeries } from '../../../server/src/files/measureSeries.ts';
+import type { Chart } from '../../../server/src/protocol/charts.ts';
 import { type AnyFiles, diagnose, ensemble, follows } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { tarball } from '../../support/tarball.ts';
@@ -205,7 +207,51 @@ describe('a line in a data file of a backup', () => {
   });
 });
 
+describe('a chart of many data files', () => {
+  const files = dataFiles({ starts: Array.from({ length: 12 }, (_, at) => 28 * at) });
+  const snapshotOf = (all: AnyFiles) =>
+    createWorkspace(new LogFolder(all), { ...UTC, charted: ['RetransTotal'] }).snapshot();
+  const countOf = (chart: Chart | null | undefined): number => chart?.lines[0]?.values.length ?? 0;
+
+  it('begins around the incident, and ends as without progress', async () => {
+    for (const all of [await withBackup(files), inFolder(files)]) {
+      const states: Chart[] = [];
+      const found = await charts(await snapshotOf(all), {}, {}, ({ chart }) => {
+        if (chart?.name === 'RetransTotal') states.push(chart);
+      });
+      assert.deepEqual([states[0]?.percentRead, countOf(states[0])], [0, 81]);
+      assert.ok(states.every((chart) => countOf(chart) >= 81));
+      assert.ok(countOf(states.at(-1)) > 81);
+      assert.deepEqual(found, await charts(await snapshotOf(all)));
+    }
+  });
+
+  it('reads no further file once it is cancelled, and is whole the next time', async () => {
+    const snapshot = await snapshotOf(await withBackup(files));
+    const closed = new AbortController();
+    const percentages: number[] = [];
+    const reading = charts(snapshot, { signal: closed.signal }, {}, ({ chart }) => {
+      if (!chart?.percentRead) return;
+      percentages.push(chart.percentRead);
+      closed.abort();
+    });
+    await assert.rejects(reading, { name: 'AbortError' });
+    assert.deepEqual(percentages, [8]);
+    assert.deepEqual(await charts(snapshot), await charts(await snapshotOf(await withBackup(files))));
+  });
+});
+
 describe('raw tcpmon data', () => {
+  it('gives the same charts as its text if it is compressed and damaged, and two are read at once', async () => {
+    const files = dataFiles({ clients: 4 });
+    const cut = files['tcpmon-dataf-11.zst']!.subarray(0, 900);
+    const [dated] = await datedLogsIn({ [BACKUP]: await tarball({ ...files, 'tcpmon-dataf-11.zst': cut }) });
+    const { decoded: _decoded, ...asText } = dated!.log;
+    const read = (log: typeof asText) =>
+      Promise.all(['RetransTotal', 'SendQ'].map((name) => readMeasureSeries(log, name)));
+    assert.deepEqual(await read(dated!.log), await read(asText));
+  });
+
   it('gives the same charts as its text', async () => {
     const [dated] = await datedLogsIn({ 'tcpmon-dataf-1': dataFile(START, 6, 3) });
     const { decoded: _decoded, ...asText } = dated!.log;

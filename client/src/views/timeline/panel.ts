@@ -12,6 +12,7 @@ import {
   type Timeline,
   type TimelineLine,
   type TimelineLineParams,
+  type TimelineParams,
   visibleText,
 } from '#protocol';
 import type {
@@ -21,7 +22,7 @@ import type {
   ToExtension,
   ToPage,
 } from '../../webview/messages.ts';
-import { CHART_PROGRESS, isHandledLog } from '../../connection/languageClient.ts';
+import { CHART_PROGRESS, isHandledLog, TIMELINE_PROGRESS } from '../../connection/languageClient.ts';
 import { openAt } from '../../navigation/openAt.ts';
 import type { Services } from '../../services.ts';
 import { groupOutside, undoOwnSplit } from '../otherLogsGroup.ts';
@@ -67,7 +68,10 @@ export class TimelinePanel {
   readonly #closed = new vscode.CancellationTokenSource();
   #latestChartsToken = '';
   #isReady = false;
+  #hasLanes = false;
   #hasCharts = false;
+  /** The start of the incident or time range that was last asked for. */
+  #targetStart: number | undefined;
   #messages: readonly ChartedMessage[] = [];
   #choice: EnsembleChoice = {};
   /** Set only if the logs come from several ensembles. */
@@ -129,6 +133,8 @@ export class TimelinePanel {
   }
 
   #showTarget(target: TimelineTarget): void {
+    if (target.type === 'incident') this.#targetStart = target.incidentStart;
+    if (target.type === 'span') this.#targetStart = target.from;
     if (this.#isReady) this.#post(target);
     else this.#pendingTarget = target;
   }
@@ -167,10 +173,37 @@ export class TimelinePanel {
     }
   }
 
-  async #sendTimeline(): Promise<void> {
+  /** Requests the timeline. An empty page gets the lanes meanwhile. Null if the tab is closed first. */
+  async #readTimeline(choice: EnsembleChoice): Promise<(Timeline & ChosenEnsemble) | null> {
     const client = await this.#services.server.client();
+    const { token } = this.#closed;
+    const progressToken = crypto.randomUUID();
+    // A page that opens at a finding would first draw all the time, and then jump.
+    const wantsLanes = !this.#hasLanes && this.#targetStart === undefined;
+    const params: TimelineParams = wantsLanes ? { ...choice, progressToken } : choice;
+    const listener = client.onProgress(TIMELINE_PROGRESS, progressToken, (lanes) => {
+      if (!this.#hasLanes && choice === this.#choice && !token.isCancellationRequested) this.#draw(lanes);
+    });
+    try {
+      return await client.sendRequest<(Timeline & ChosenEnsemble) | null>(requests.timeline, params, token);
+    } catch (error) {
+      if (token.isCancellationRequested) return null;
+      throw error;
+    } finally {
+      listener.dispose();
+    }
+  }
+
+  #draw(timeline: (Timeline & ChosenEnsemble) | null): void {
+    this.#hasLanes = timeline !== null;
+    if (vscode.l10n.bundle) this.#post({ type: 'texts', texts: vscode.l10n.bundle });
+    this.#post({ type: 'timeline', timeline });
+    this.#sendNotes();
+  }
+
+  async #sendTimeline(): Promise<void> {
     const choice = this.#choice;
-    const timeline = await client.sendRequest<(Timeline & ChosenEnsemble) | null>(requests.timeline, choice);
+    const timeline = await this.#readTimeline(choice);
     if (TimelinePanel.#instance !== this) return;
     if (choice !== this.#choice) return this.#sendTimeline();
     const shown = timeline?.ensembles?.shown;
@@ -178,9 +211,7 @@ export class TimelinePanel {
     const isUpdate = this.#isReady && this.#hasCharts && shown === this.#shownEnsemble;
     this.#shownEnsemble = shown;
     this.#isReady = true;
-    if (vscode.l10n.bundle) this.#post({ type: 'texts', texts: vscode.l10n.bundle });
-    this.#post({ type: 'timeline', timeline });
-    this.#sendNotes();
+    this.#draw(timeline);
     this.#sendRenewalNote();
     if (this.#pendingTarget) this.#post(this.#pendingTarget);
     this.#pendingTarget = undefined;
@@ -192,7 +223,12 @@ export class TimelinePanel {
     const client = await this.#services.server.client();
     const ensemble = this.#shownEnsemble;
     const progressToken = (this.#latestChartsToken = crypto.randomUUID());
-    const params: ChartsParams = { ...this.#choice, messages: this.#messages, progressToken };
+    const params: ChartsParams = {
+      ...this.#choice,
+      messages: this.#messages,
+      around: this.#targetStart,
+      progressToken,
+    };
     const { token } = this.#closed;
     const show = (charts: readonly Chart[]): void => {
       const isLatest = ensemble === this.#shownEnsemble && progressToken === this.#latestChartsToken;

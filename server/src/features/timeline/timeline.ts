@@ -1,11 +1,13 @@
 import { t } from '@vscode/l10n';
 import { queryLog } from '../../correlation/queryLog.ts';
 import { type Cluster, type Server, type ServerPause } from '../../facts/cluster.ts';
+import { type History, historyOf, outagesIn } from '../../facts/history/history.ts';
 import { Omissions } from '../../facts/omissions.ts';
 import { findPauses } from '../../files/findPauses.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
+import { leadershipFollowedIn } from '../../facts/roles/leaders.ts';
 import { readOnce } from '../../files/passResults.ts';
-import { type ClusterIncidents, findIncidents } from '../../incidents/incidents.ts';
+import { type ClusterIncidents, clusterToDiagnose, findIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval, stamp } from '../../log/instant.ts';
 import { weightOf, type Level } from '../../log/record.ts';
 import { offsetMinutes } from '../../log/zone.ts';
@@ -20,6 +22,7 @@ import type {
   TimelineLineParams,
 } from '../../protocol/timeline.ts';
 import { DAY_MS } from '../../protocol/units.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
@@ -40,7 +43,6 @@ export async function timeline(
   choice: EnsembleChoice = {},
 ): Promise<(Timeline & ChosenEnsemble) | null> {
   const snapshot = await chosenEnsemble(fullSnapshot, choice, control);
-  const names = fullSnapshot.knownEnsembles.flatMap(({ ensembleName }) => ensembleName ?? []);
   const clusterIncidents = await findIncidents(snapshot, control);
   const { cluster } = clusterIncidents;
   const { span } = cluster;
@@ -59,10 +61,7 @@ export async function timeline(
       .map(({ lane }) => t('{0} has more errors, warnings or pauses than the timeline can show.', lane.node)),
   ];
   return {
-    ...(snapshot.ensembleName !== undefined && { ensembles: { all: names, shown: snapshot.ensembleName } }),
-    from: span.from,
-    to: span.to,
-    zone: offsetsInSpan(mostCommonZone(cluster.ensemble), span),
+    ...frameOf(fullSnapshot, snapshot, cluster, span),
     incidents,
     noWrites: writeStops(incidents, clusterIncidents.history),
     problems: problems.filter(({ undated }) => !undated),
@@ -76,6 +75,83 @@ export async function timeline(
   };
 }
 
+/**
+ * Returns the timeline with only the servers' roles, which need no diagnosis. Null if there is no server log.
+ * Rejects with the signal's reason.
+ */
+export async function provisionalTimeline(
+  fullSnapshot: Snapshot,
+  control: TaskControl = {},
+  choice: EnsembleChoice = {},
+): Promise<(Timeline & ChosenEnsemble) | null> {
+  const snapshot = await chosenEnsemble(fullSnapshot, choice, control);
+  const cluster = await clusterToDiagnose(await snapshot.ensemble(control.signal), snapshot);
+  const { span } = cluster;
+  if (!span) return null;
+  const history = historyOf(cluster);
+  return {
+    ...frameOf(fullSnapshot, snapshot, cluster, span),
+    incidents: [],
+    problems: [],
+    changes: [],
+    lanes: await mapConcurrently(serversToDraw(cluster, []), 1, (server) =>
+      laneOfRoles(server, span, history),
+    ),
+    counted: [],
+    pending: [],
+    notes: [],
+    provisional: { suspects: findSuspects(cluster).map(({ node }) => node) },
+  };
+}
+
+/** Returns the ensemble and the time axis of a timeline. */
+function frameOf(
+  { knownEnsembles }: Snapshot,
+  { ensembleName: shown }: Snapshot,
+  { ensemble }: Cluster,
+  span: Interval,
+): Pick<Timeline, 'from' | 'to' | 'zone'> & ChosenEnsemble {
+  const all = knownEnsembles.flatMap(({ ensembleName }) => ensembleName ?? []);
+  return {
+    ...(shown !== undefined && { ensembles: { all, shown } }),
+    from: span.from,
+    to: span.to,
+    zone: offsetsInSpan(mostCommonZone(ensemble), span),
+  };
+}
+
+/** Finds the servers that logged a pause or went out, and those that led then. */
+function findSuspects(cluster: Cluster): Server[] {
+  const suspects = new Set(cluster.servers.filter(({ pauses }) => pauses.length > 0));
+  for (const { server, lostRole } of outagesIn(cluster).outages) {
+    suspects.add(server);
+    const leadership = leadershipFollowedIn(lostRole, cluster);
+    if (leadership) suspects.add(leadership.server);
+  }
+  return [...suspects];
+}
+
+/** Builds the lane of one server, without pauses, errors and warnings. */
+function laneOfRoles(server: Server, span: Interval, history: History): Lane {
+  const { node, myid } = server;
+  const address = addressOf(server, history.cluster);
+  return {
+    node,
+    ...(myid === undefined ? {} : { myid }),
+    ...(address === undefined ? {} : { address }),
+    hasLog: server.logs.length > 0,
+    hasGcLog: datedGcLogs(server).length > 0,
+    roles: rolesIn(server, span, history),
+    still: [],
+    pauses: [],
+    errors: encodeTimes([], span),
+    warnings: encodeTimes([], span),
+  };
+}
+
+const datedGcLogs = ({ gcLogs }: Server): Server['gcLogs'] =>
+  gcLogs.filter(({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc');
+
 interface LaneResult {
   readonly lane: Lane;
   /** True if the lane leaves out some events. */
@@ -85,12 +161,11 @@ interface LaneResult {
 /** Builds the lane of one server. */
 async function laneOf(
   server: Server,
-  { cluster, history }: ClusterIncidents,
+  { history }: ClusterIncidents,
   span: Interval,
   serverPauses: readonly ServerPause[],
   control: TaskControl,
 ): Promise<LaneResult> {
-  const { node, myid } = server;
   let isTruncated = false;
   const errors: number[] = [];
   const warnings: number[] = [];
@@ -101,24 +176,15 @@ async function laneOf(
     for (const at of times.warnings) warnings.push(clock.toInstant(stamp(at)));
     isTruncated ||= times.isTruncated;
   }
-  const gcLogs = server.gcLogs.filter(
-    ({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc',
-  );
-  for (const { log, clock } of gcLogs) {
+  for (const { log, clock } of datedGcLogs(server)) {
     const stampRange = { from: clock.toStamp(span.from), to: clock.toStamp(span.to) };
     const search = await findPauses(log, await log.timeIndex(control), stampRange);
     for (const { start, end } of search.pauses)
       pauses.push({ from: clock.toInstant(start), to: clock.toInstant(end) });
     isTruncated ||= !search.isComplete;
   }
-  const address = addressOf(server, cluster);
   const lane: Lane = {
-    node,
-    ...(myid === undefined ? {} : { myid }),
-    ...(address === undefined ? {} : { address }),
-    hasLog: server.logs.length > 0,
-    hasGcLog: gcLogs.length > 0,
-    roles: rolesIn(server, span, history),
+    ...laneOfRoles(server, span, history),
     still: serverPauses
       .filter((pause) => pause.server === server)
       .map(toProtocolPause)
