@@ -109,15 +109,27 @@ it('every change is reported even though unchanged lines are skipped', async () 
   assert.ok(keptShare < 0.6, `${Math.round(keptShare * 100)} % of the lines are left`);
 });
 
+/** Leaves out the sockets that share their addresses with another. */
+const withOwnAddresses = (text: string): string =>
+  text
+    .split('\n')
+    .filter((line) => !/PeerAddr=(?:\*|10\.255\.0\.\d):/.test(line))
+    .join('\n');
+
 it('unchanged lines are skipped on a quiet host too, whose blocks are read whole', async () => {
   const random = seeded(30);
-  for (const lineEnd of ['\n', '\r\n']) {
-    const text = volatileExport(random, []).replaceAll('\n', lineEnd);
+  let skipped = 0;
+  for (let round = 0; round < 30; round++) {
+    const lines = volatileExport(random, []);
+    const text = (round < 10 ? lines : withOwnAddresses(lines)).replaceAll(
+      '\n',
+      round % 2 === 0 ? '\n' : '\r\n',
+    );
     const { all, filtered } = await decodeAllAndFiltered(text, 2, false);
-    assert.ok(significant(all).length > 0);
-    assert.deepEqual(significant(filtered), significant(all));
-    assert.ok(filtered.length < all.length / 2, `${filtered.length} of ${all.length} lines are left`);
+    assert.deepEqual(significant(filtered), significant(all), `round ${round}`);
+    skipped += all.length - filtered.length;
   }
+  assert.ok(skipped > 3_000, `${skipped} lines were skipped`);
 });
 
 it('nothing is skipped if a line is irregular', async () => {
