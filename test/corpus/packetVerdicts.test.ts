@@ -35,20 +35,25 @@ interface InjectedFault {
 
 describe('packets of a real cluster', () => {
   const KINDS: Readonly<Record<string, PacketVerdict['kind']>> = {
-    sigstop_follower: 'process-stopped',
-    sigstop_follower_short: 'process-stopped',
     gc_pause: 'process-stopped',
     link_cut: 'link-cut',
   };
   const { incidents } = JSON.parse(readFileSync(join(RUN, 'expected.json'), 'utf8')) as {
     incidents: readonly InjectedFault[];
   };
+  const captures = ['zk-sh-03', 'zk-sh-04', 'zk-sh-05'].map((host) => join(RUN, host, 'capture'));
   // Skip faults of up to 3 s, because a healthy connection can be quiet for that long.
-  const faults = incidents.filter(({ kind, t, t_end: end = t }) => KINDS[kind] && end - t > 3_000);
+  const long = incidents.filter(({ t, t_end: end = t }) => end - t > 3_000);
+  const stops = long.filter(({ kind }) => /^(?:sigstop_follower|gc_pause)/.test(kind));
+  for (const { kind, t, t_end: end = t } of stops)
+    it(`alone do not tell a follower's stop from a blocked thread: ${kind} at ${new Date(t).toISOString()}`, async () =>
+      assert.deepEqual(await verdictsAt(new Date((t + end) / 2).toISOString(), ...captures), []));
+
+  const faults = long.filter(({ kind }) => KINDS[kind]);
   for (const { kind, t, t_end: end = t, connections } of faults)
     it(`prove the injected fault: ${kind} at ${new Date(t).toISOString()}`, async () => {
-      const captures = ['zk-sh-03', 'zk-sh-04', 'zk-sh-05'].map((host) => join(RUN, host, 'capture'));
-      const [first] = await verdictsAt(new Date((t + end) / 2).toISOString(), ...captures);
+      const paths = kind === 'gc_pause' ? [RUN] : captures;
+      const [first] = await verdictsAt(new Date((t + end) / 2).toISOString(), ...paths);
       assert.ok(first);
       assert.equal(first.kind, KINDS[kind]);
       const connection = connections[[first.silent, first.other].sort().join(' ')];

@@ -147,12 +147,12 @@ describe('a capture of the quorum port', () => {
     await checkNoDiagnosis('network/packet-loss', captured(lateNotice, acknowledged));
   });
 
-  it('shows a freeze, unless the server logged meanwhile', async () => {
+  it("proves no follower's freeze, and a line that it logged meanwhile rules one out", async () => {
     await checkDiagnosis('frozen/process', captured(lateNotice, acknowledged), {
-      certainty: 'proven',
+      certainty: 'likely',
       servers: [1],
-      words: /froze/,
-      evidence: /length 0/,
+      words: /probably paused or froze/,
+      evidence: /Read timed out/,
     });
     const running = ensemble({
       1: [runs('10:01:05'), runs('10:01:09'), timesOut('10:01:10'), follows('10:01:15')],

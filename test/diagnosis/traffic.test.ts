@@ -78,6 +78,63 @@ describe('the traffic in tcpmon data', () => {
       'network/one-way, 3>1 lost, 1>3 delivered',
     ));
 
+  it('does not tell a loss from a delay if it ends soon after the timeout', async () => {
+    assert.equal(
+      await answerOf(filesWith(retransmits, hearsNothing, 12)),
+      'network/one-way, 3>1 unknown, 1>3 delivered',
+    );
+    await checkDiagnosis('network/timeout', filesWith(retransmits, undefined, 12), {
+      certainty: 'proven',
+      servers: [1],
+      words: /cut off from server 3 by packet loss or delay/,
+      evidence: /RetransTotal/,
+      fix: /for drops.*what can hold packets/,
+    });
+  });
+
+  it('is not measured after the leader logged a reset', async () => {
+    const resetAt = (time: string): Files => ({
+      ...filesWith(() => ({}), retransmits),
+      'zk-3/zookeeper.log': ensemble({
+        3: [
+          `${time} ERROR LearnerHandler: Unexpected exception in LearnerHandler: \njava.net.SocketException: Connection reset`,
+          `${time}.001 INFO LearnerHandler: Synchronously closing socket to learner 1.`,
+        ],
+      })['zk-3/zookeeper.log']!,
+    });
+    assert.equal(await answerOf(resetAt('10:01:01')), 'network/reset');
+    await checkNoDiagnosis('network/reset', resetAt('10:01:10'));
+  });
+
+  it("does not clear the leader's packets from the follower's ACKs alone", async () => {
+    const { 'zk-3/tcpmon.txt': _ofLeader, ...files } = filesWith(retransmits, () => ({}));
+    const early = String(files['zk-1/zookeeper.log']).replace('10:01:10,005', '10:01:09,900');
+    assert.match(await answerOf({ ...files, 'zk-1/zookeeper.log': early }), /3>1 unknown/);
+  });
+
+  it('shows a freeze of a silent follower only if it read from no client either', async () => {
+    const silent = ensemble({
+      1: [
+        '10:01:14 WARN Learner: Exception when following the leader\njava.io.EOFException\n10:01:14.010 INFO QuorumPeer: LOOKING',
+        follows('10:01:15'),
+      ],
+    });
+    const answerWith = (...clients: Fault[]): Promise<string> =>
+      answerOf({
+        ...filesWith(() => ({}), doesNotRead),
+        'zk-1/zookeeper.log': silent['zk-1/zookeeper.log']!,
+        ...Object.fromEntries(
+          clients.map((fault, index) => [
+            `zk-1/tcpmon-${index}.txt`,
+            exportOf('10.0.0.1:2181', `10.0.0.9:5000${index}`, fault, 15),
+          ]),
+        ),
+      });
+    assert.match(await answerWith(), /^frozen\/not-reading/);
+    assert.match(await answerWith(doesNotRead), /^frozen\/process/);
+    assert.match(await answerWith(doesNotRead, () => ({})), /^frozen\/not-reading/);
+  });
+
   it('shows a loss from one end, but not its direction', async () =>
     assert.equal(
       await answerOf(filesWith(retransmits, undefined)),
@@ -110,7 +167,7 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
         servers: [1],
         words: /Packets from server 3 reached server 1 too late\. The other direction worked\./,
         evidence: /Rtt/,
-        fix: /^Look for other traffic/,
+        fix: /^Check what can hold packets between server 3 and server 1/,
       },
     ));
 
@@ -124,7 +181,7 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
           servers: [1],
           words: /Server 1 did not read .* The network delivered the packets in both directions\./,
           evidence: /RecvQ/,
-          fix: /CPU limits.*thread dump/,
+          fix: /thread dump.*CPU limits/,
         },
       );
   });

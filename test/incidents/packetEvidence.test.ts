@@ -29,9 +29,15 @@ it('a cut link is proven by its packets', async () => {
   assert.match(out, /quorum\.pcap:265 .* retransmission/);
 });
 
-it('a correlation names a frozen server that only packets reveal', async () => {
+it('a correlation claims no freeze of a follower from packets alone', async () => {
   const { out } = await runCli(['correlate', 'zk-3', '--at', '2026-12-23T13:43:50+08:00'], { cwd: RECORDED });
-  assert.match(out, /\(server 2 paused or froze for 13\.5 s: its process sent no data/);
+  assert.match(out, /Server 2 did not reply to server 3 in time.*The network delivered the packets/s);
+  assert.doesNotMatch(out, /froze/);
+});
+
+it('a follower that only acknowledged packets and logged nothing gets a thread dump first', async () => {
+  const { out } = await runCli(['incidents', '.', '--incident', '2'], { cwd: RECORDED });
+  assert.match(out, /Server 2 probably paused or froze.*1\. If it happens again, a thread dump of server 2/s);
 });
 
 it('the sample incident is explained by its GC pause, its packets and its transactions', async () => {

@@ -19,13 +19,14 @@ import { runCli } from '../support/terminal.ts';
 
 const NAMES = process.env['TRIALS']
   ? ['late-link', 'not-reading', 'rx-stall', 'offload-mtu', 'conntrack', 'host-stall', 'duplicate-address']
-  : ['late-link'];
+  : ['rx-stall'];
 const TRIALS = Number(process.env['TRIALS'] ?? 6);
 /** The hosts of the two ends. */
 const MYIDS: Readonly<Record<string, number>> = { 'hci-21-15': 8, 'hci-23-40': 10 };
 /** A timeout lies within this time around its line, on either host's clock. */
 const [BEFORE_MS, AFTER_MS] = [8_000, 6_000];
 const CERTAINTIES = ['possible', 'likely', 'proven'];
+const CLAIMS_LOSS = /packet loss(?! or delay)/;
 
 interface TimedBytes {
   readonly at: number;
@@ -106,7 +107,7 @@ async function* flawsIn(folder: string): AsyncGenerator<string> {
     const original = readFileSync(path);
     const kept = [...split(original)].filter(({ at }) => !(at >= cut.from && at <= cut.to));
     writeFileSync(path, Buffer.concat(kept.map(({ bytes }) => bytes)));
-    const { cause, trafficGap } = await incidentIn(folder);
+    const { cause, traffic = [], trafficGap } = await incidentIn(folder);
     writeFileSync(path, original);
 
     const label = `without ${cut.from - lostAt} to ${cut.to - lostAt} ms of the ${title} of server ${myid}`;
@@ -115,10 +116,16 @@ async function* flawsIn(folder: string): AsyncGenerator<string> {
       yield `${label}: no row`;
     if (CERTAINTIES.indexOf(cause.certainty) > CERTAINTIES.indexOf(whole.cause.certainty))
       yield `${label}: ${cause.id} is ${cause.certainty}`;
+    for (const { from, outcome, words } of traffic) {
+      const known = whole.traffic!.find((way) => way.from.myid === from.myid)?.outcome;
+      if (outcome !== 'unknown' && outcome !== known) yield `${label}: ${words}`;
+    }
+    if (CLAIMS_LOSS.test(cause.words) && !whole.traffic!.some(({ outcome }) => outcome === 'lost'))
+      yield `${label}: ${cause.words}`;
   }
 }
 
-describe('a source that misses the fault is named, and makes no answer more certain', () => {
+describe('a source that misses the fault is named, and gives no other outcome or more certainty', () => {
   for (const recording of listCases(NAMES.map((name) => `links-2/${name}`)))
     it(recording.name, () =>
       withRecording(recording, async (folder) => {

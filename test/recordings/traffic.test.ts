@@ -27,18 +27,11 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { oneOf, randomInt, seeded } from '../log/random.ts';
 import { listCases, withRecording } from '../support/recordings.ts';
 
-/** The fast run has one recording of tcpmon itself. `TRIALS` tries all recordings. */
+/** The fast run has two recordings of tcpmon itself. `TRIALS` tries all that have a measured fault. */
 const NAMES = process.env['TRIALS']
-  ? [
-      'every-outcome',
-      'cpu-neighbour',
-      'full-gc',
-      'link-flap',
-      'one-way-loss',
-      'saturated-link',
-      'zero-window',
-    ]
-  : ['every-outcome', 'saturated-link'];
+  ? ['links', 'links-2']
+  : ['links/every-outcome', 'links/saturated-link', 'links-2/rx-stall'];
+const UNMEASURED = /healthy|syslog-zone|tcpmon-begins-later/;
 const TRIALS = Number(process.env['TRIALS'] ?? 15);
 
 interface Data {
@@ -94,6 +87,13 @@ const CHANGES: Record<string, (data: Data, host: End, ms: number, random: () => 
       (old) => ({ ...old, to: Math.min(to, old.to), packets: cut(old.packets) }),
       cut,
     );
+  },
+  'with a hole'(data, host, ms, random) {
+    const from = data.timeout.to + ms;
+    const to = from + randomInt(random, 1_000, 20_000);
+    const cut = <Item extends { at: number }>(items: readonly Item[]): Item[] =>
+      items.filter(({ at }) => at < from || at > to);
+    return withHost(data, host, (old) => ({ ...old, packets: cut(old.packets) }), cut);
   },
   offloaded: (data, host, _ms, random) =>
     withHost(
@@ -158,7 +158,9 @@ function* contradictions(data: Data): Generator<string> {
       const [[name, change], host] = [oneOf(random, Object.entries(CHANGES)), oneOf(random, ENDS)];
       const ms = randomInt(random, -reachMs, reachMs);
       const changed = measure(change(data, host, ms, random));
-      for (const end of ENDS)
+      // If a host's own packets were lost too, a hole in its capture looks like an interface that was down.
+      const isUndecidable = name === 'with a hole' && source !== 'tcpmon' && truth[host].outcome === 'lost';
+      for (const end of isUndecidable ? [host] : ENDS)
         if (
           changed &&
           truth[end].outcome !== 'unknown' &&
@@ -178,7 +180,7 @@ function* contradictions(data: Data): Generator<string> {
 }
 
 describe('less or disturbed TCP data never contradicts an outcome', () => {
-  for (const recording of listCases(NAMES.map((name) => `links/${name}`)))
+  for (const recording of listCases(NAMES).filter(({ name }) => !UNMEASURED.test(name)))
     it(recording.name, () =>
       withRecording(recording, async (folder) => {
         // The other recordings have GC logs, which give their time zones.

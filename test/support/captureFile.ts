@@ -19,7 +19,7 @@ const TCP_FLAGS: Readonly<Record<string, number>> = { F: 1, S: 2, R: 4, P: 8, '.
  * Encodes a packet capture dated 2026-12-18. Each line is a packet, optionally followed by the ZooKeeper
  * messages in it, joined by ` + `:
  *
- *     00:50:09.109123 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 win 501 PING 0x1000000a5 + ACK 0x1
+ *     00:50:09.109123 10.0.0.5:2888 > 10.0.0.3:43002 [P.] seq 1 ack 1 win 501 PING 0x1000000a5 + ACK 0x1
  *     00:50:09.109200 arp
  */
 export function captureOf(lines: string, options: CaptureOptions = {}): Uint8Array {
@@ -44,16 +44,28 @@ function parsePacket(line: string, { link = 'ethernet' }: CaptureOptions): Packe
   const [, time = '', fraction = '', rest = ''] = /^(\d\d:\d\d:\d\d)\.(\d{6}) (.*)$/.exec(line) ?? [];
   const seconds = time.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
   const micros = (DAY + seconds * 1000) * 1000 + Number(fraction);
-  const segment = /^(\S+):(\d+) > (\S+):(\d+) \[([FSRP.]+)\](?: seq (\d+))?(?: win (\d+))?(?: (.+))?$/.exec(
-    rest,
-  );
+  const segment =
+    /^(\S+):(\d+) > (\S+):(\d+) \[([FSRP.]+)\](?: seq (\d+))?(?: ack (\d+))?(?: win (\d+))?(?: (.+))?$/.exec(
+      rest,
+    );
   if (!segment) return { micros, bytes: frame(link, 0x0806, Buffer.alloc(28)) };
-  const [, from = '', fromPort, to = '', toPort, flags = '', sequence = 1, window = 501, payload = ''] =
-    segment;
+  const [
+    ,
+    from = '',
+    fromPort,
+    to = '',
+    toPort,
+    flags = '',
+    sequence = 1,
+    ack = 0,
+    window = 501,
+    payload = '',
+  ] = segment;
   const tcp = Buffer.alloc(32);
   tcp.writeUInt16BE(Number(fromPort), 0);
   tcp.writeUInt16BE(Number(toPort), 2);
   tcp.writeUInt32BE(Number(sequence), 4);
+  tcp.writeUInt32BE(Number(ack), 8);
   tcp[12] = 8 << 4;
   tcp[13] = Array.from(flags).reduce((sum, flag) => sum | (TCP_FLAGS[flag] ?? 0), 0);
   tcp.writeUInt16BE(Number(window), 14);

@@ -165,21 +165,47 @@ export const verifyLogsAreClean = (): AdviceStep => ({
   needsNewLogs: true,
 });
 
+/** The sizes of a ping that fills a standard frame and a jumbo frame. */
+const STANDARD_PING_BYTES = 1472;
+const JUMBO_PING_BYTES = 8972;
+/** A TCP header with timestamps is this much longer than that of a ping. */
+const TCP_HEADER_EXCESS = 24;
+
+/** Returns the size of a ping that is as large on the wire as a TCP segment, and that its host can still send. */
+const pingSizeOf = (segmentBytes: number): number =>
+  Math.min(
+    segmentBytes + TCP_HEADER_EXCESS,
+    segmentBytes < STANDARD_PING_BYTES ? STANDARD_PING_BYTES : JUMBO_PING_BYTES,
+  );
+
+const addressOf = (server: Server, { ensemble }: Cluster): string =>
+  hostArg(ensemble.members.find(({ node }) => node.name === server.node)?.node.addresses[0]) ?? 'HOST';
+
+/** Builds the step that finds a second machine with the address of a server. */
+export const checkDuplicateAddress = (server: Server, cluster: Cluster): AdviceStep => ({
+  text: t(
+    'Check on the host of {0} whether another machine has the same IP address. A reply to this probe comes from that machine.',
+    serverName(server),
+  ),
+  command: `arping -D -c 3 -I INTERFACE ${addressOf(server, cluster)}`,
+  servers: [server],
+});
+
 /**
- * Builds the steps that test whether packets of the full MTU pass between two servers, and what to do if not.
+ * Builds the steps that test whether large packets pass between two servers, and what to do if not.
+ * `segmentBytes` is the measured payload of their large TCP segments.
  */
-export function pingLargePackets(from: Server, to: Server, { ensemble }: Cluster): Steps {
-  const address = ensemble.members.find(({ node }) => node.name === to.node)?.node.addresses[0];
-  const host = hostArg(address) ?? 'HOST';
+export function pingLargePackets(from: Server, to: Server, cluster: Cluster, segmentBytes?: number): Steps {
+  const host = addressOf(to, cluster);
+  const size = segmentBytes ? pingSizeOf(segmentBytes) : STANDARD_PING_BYTES;
   return [
     {
-      text: t(
-        'Ping {0} from {1} with small and with large packets. The size of 1472 bytes is for an MTU of 1500; use 8972 for jumbo frames.',
-        serverName(to),
-        serverName(from),
+      text: sentences(
+        t('Ping {0} from {1} with small and with large packets.', serverName(to), serverName(from)),
+        !segmentBytes && t('The size of 1472 bytes is for an MTU of 1500; use 8972 for jumbo frames.'),
       ),
-      command: `ping -c 3 ${host}; ping -c 3 -M do -s 1472 ${host}`,
-      powershell: `ping ${host}; ping -f -l 1472 ${host}`,
+      command: `ping -c 3 ${host}; ping -c 3 -M do -s ${size} ${host}`,
+      powershell: `ping ${host}; ping -f -l ${size} ${host}`,
       servers: [from],
     },
     t(

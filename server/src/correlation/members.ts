@@ -3,7 +3,7 @@ import type { History } from '../facts/history/history.ts';
 import { cached } from '../log/cached.ts';
 import type { Instant } from '../log/instant.ts';
 import { merged } from '../log/merged.ts';
-import type { Correlation, PivotHit } from '../protocol/correlation.ts';
+import type { Correlation, PivotHit, PacketVerdict } from '../protocol/correlation.ts';
 import type { MemberAt } from '../protocol/member.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { clientOfLog } from '../workspace/clients/clientLog.ts';
@@ -30,13 +30,14 @@ export async function withMembers(
     const nearest = log.nearest && ensemble.addresses.withNames(log.nearest);
     return merged(log, { hits, ...(nearest && { nearest }) });
   });
-  if (answer.packets)
-    completed.packets = answer.packets.map((verdict) => ({
-      ...verdict,
-      words: ensemble.addresses.named(verdict.words),
-    }));
+  if (answer.packets) completed.packets = withNamedSockets(answer.packets, ensemble);
   return withRoles(completed, ensemble);
 }
+
+export const withNamedSockets = (
+  verdicts: readonly PacketVerdict[],
+  { addresses }: Ensemble,
+): PacketVerdict[] => verdicts.map((verdict) => ({ ...verdict, words: addresses.named(verdict.words) }));
 
 /**
  * Removes the logs of other ensembles. An answer includes them if its pivot is a time, or if the ensembles

@@ -138,7 +138,7 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
   const cluster = await clusterToDiagnose(ensemble, snapshot);
   for (const note of await skippedFileNotes(snapshot)) cluster.omissions.add(note);
   const { outages, notes } = await findAllOutages(cluster);
-  await noteGaps(cluster, outages, snapshot.nameOf);
+  await noteGaps(cluster, outages);
   /** The cached result for the most recently requested span. */
   let lastSpanResult: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
   const analyseSpan = async (requestedSpan: Span): Promise<ClusterIncidents> => {

@@ -119,19 +119,21 @@ describe('the data files around a time', () => {
 });
 
 describe('a data file that a backup lacks', () => {
-  async function omissionsWithout(number: number): Promise<string> {
+  async function gapWithout(number: number): Promise<string> {
     const files = Object.entries(dataFiles()).filter(([name]) => name !== `tcpmon-dataf-${number}.zst`);
-    return (await diagnose(await withBackup(Object.fromEntries(files)))).omissions?.join() ?? '';
+    return (
+      (await diagnose(await withBackup(Object.fromEntries(files)))).incidents[0]?.trafficGap?.words ?? ''
+    );
   }
 
   it('is named if an outage began in its time', async () => {
     assert.match(
-      await omissionsWithout(10),
-      /zk-3\.tar lacks tcpmon-dataf-10\. .* db\/ folder.*10:00:55.* to .*10:01:24/,
+      await gapWithout(10),
+      /of server 3 has no samples for 29 s, .* tcpmon-dataf-10 is missing\. .* db\/ folder/,
     );
   });
 
-  it('is not named otherwise', async () => assert.equal(await omissionsWithout(11), ''));
+  it('is not named otherwise', async () => assert.equal(await gapWithout(11), ''));
 });
 
 describe('packet loss in raw tcpmon data', () => {

@@ -1,15 +1,9 @@
 import type { Span } from '../../log/instant.ts';
 import type { Cluster } from '../cluster.ts';
-import { noteMissingDataFiles } from '../links/missingSamples.ts';
 import { noteExpiredEvents, noteRotatedPodLogs } from './kubernetesGaps.ts';
 
 /** Records, as omissions, the sources that were collected but lack the start of an outage. */
-export async function noteGaps(
-  cluster: Cluster,
-  outages: readonly Span[],
-  nameOf: (uri: string) => string,
-): Promise<void> {
-  await noteMissingDataFiles(cluster, outages, nameOf);
+export async function noteGaps(cluster: Cluster, outages: readonly Span[]): Promise<void> {
   await noteRotatedPodLogs(cluster, outages);
   noteExpiredEvents(cluster, outages);
 }

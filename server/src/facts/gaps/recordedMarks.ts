@@ -35,10 +35,32 @@ async function startOf({ log, clock }: DatedLog): Promise<LineMark[]> {
   return first === undefined ? [] : [{ at: clock.toInstant(first), uri: log.uri, line: 0 }];
 }
 
+const numberOf = ({ log }: DatedLog): number => dataFileNumber(log.uri) ?? NaN;
+
+const dataFilesOf = (files: readonly DatedLog[]): DatedLog[] =>
+  files.flatMap((dated) => dated.log.dataFiles?.map((log) => ({ ...dated, log })) ?? dated);
+
+/** Returns the number of a missing data file, if the samples resume after it at a mark. */
+export async function missingDataFileBefore(
+  mark: Mark,
+  files: readonly DatedLog[],
+): Promise<number | undefined> {
+  const numbered = dataFilesOf(files)
+    .filter((file) => numberOf(file) >= 0)
+    .sort((a, b) => numberOf(a) - numberOf(b));
+  for (const [index, file] of numbered.entries()) {
+    const previous = numbered[index - 1];
+    if (!previous || numberOf(file) <= numberOf(previous) + 1) continue;
+    const filled = numbered.slice(index).find(({ log }) => log.size > 0) ?? file;
+    const [start] = await startOf(filled).catch(() => []);
+    if (start && Math.abs(start.at - mark.at) <= SECOND_MS) return numberOf(previous) + 1;
+  }
+  return undefined;
+}
+
 /** Finds the next data file of each backup or folder. It shows whether the samples go on. */
 function dataFilesAfter(near: readonly DatedLog[], all: readonly DatedLog[]): DatedLog[] {
-  const numberOf = ({ log }: DatedLog): number => dataFileNumber(log.uri) ?? NaN;
-  const dataFiles = all.flatMap((dated) => dated.log.dataFiles?.map((log) => ({ ...dated, log })) ?? dated);
+  const dataFiles = dataFilesOf(all);
   return [...listsBy(near, ({ log }) => recordingOf(log))].flatMap(([recording, chosen]) => {
     const lastNumber = Math.max(...chosen.map(numberOf));
     const later = dataFiles.filter(

@@ -108,15 +108,3 @@ export function trafficAt(
   const nodes = new Set([silent, other].map((socket) => serverAtSocket(socket, cluster)?.node));
   return incident?.traffic?.filter(({ from, to }) => nodes.has(from.node) && nodes.has(to.node)) ?? [];
 }
-
-/** Whether the traffic disproves what a silence suggests. */
-export function isDisproved(
-  verdict: PacketVerdict,
-  incident: Incident | undefined,
-  cluster: Cluster,
-): boolean {
-  const outcomes = new Set(trafficAt(verdict, incident, cluster).map(({ outcome }) => outcome));
-  if (!outcomes.has('lost'))
-    return outcomes.has('late') || (verdict.kind !== 'process-stopped' && outcomes.has('unread'));
-  return verdict.kind === 'process-stopped' || (verdict.kind !== 'packet-loss' && outcomes.has('delivered'));
-}

@@ -1,6 +1,8 @@
+// Reports the silent connections in captures. Their measured traffic decides what each silence was.
 import { t } from '@vscode/l10n';
 import { cachedByKey } from '../../log/cached.ts';
-import { instant, type Interval, shift } from '../../log/instant.ts';
+import { instant, type Interval, lengthOf, overlapMs, shift, type Span } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import { isQuorumPort, portOf } from '../../log/ports.ts';
 import { type Silence, SilenceFinder } from '../../log/silenceFinder.ts';
 import type { PacketVerdict } from '../../protocol/correlation.ts';
@@ -8,21 +10,25 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
+import type { ServerPause } from '../cluster.ts';
 import type { Omissions } from '../omissions.ts';
 import { hasRecordIn } from '../pauses/logSilences.ts';
 import { describeSilence } from './packetTexts.ts';
 import { quorumPortsOf } from './quorumPorts.ts';
 import { type DatedSegment, isTooDense, readSegments } from './readSegments.ts';
+import { isBroken, lacksPackets, maxBy, type Measurement } from './traffic/direction.ts';
+import { type CapturedSilence, measureSilence } from './traffic/fromSilence.ts';
+import { isIn } from './traffic/packetFlow.ts';
 
 /** How far beyond a window packets are read: a silence begins before its effects, and ends later. */
 const PACKET_MARGIN_MS = 15_000;
 /** How many captures are read concurrently. */
 const CONCURRENCY = 2;
 const MAX_VERDICTS = 4;
+/** A lossy link can drop all packets of a shorter time by chance. */
+const MIN_CUT_MS = 5_000;
 
-/** A silence, and the capture that shows it. */
-interface CapturedSilence extends Silence<DatedSegment> {
-  readonly capture: DatedLog;
+interface FoundSilence extends CapturedSilence {
   /** True if the silent end sent data on another connection meanwhile. */
   readonly sentElsewhere: boolean;
 }
@@ -32,6 +38,7 @@ export interface ServersWithLogs {
   readonly ensemble: Ensemble;
   readonly logs: readonly DatedLog[];
   readonly omissions?: Omissions;
+  readonly pauses?: readonly ServerPause[];
 }
 
 /**
@@ -56,13 +63,21 @@ export async function packetVerdicts(
       servers.omissions.add(t('A packet capture has too many packets, and was only partly read.'), window);
     return silences?.map((silence) => ({ ...silence, capture })) ?? [];
   });
-  const byConnection = new Map<string, CapturedSilence[]>();
-  for (const silence of silencesByCapture.flat().sort((a, b) => strengthOf(b) - strengthOf(a))) {
-    const key = [silence.silent, silence.other].sort().join(' ');
-    byConnection.set(key, [...(byConnection.get(key) ?? []), silence]);
-  }
+  const all = silencesByCapture.flat().sort((a, b) => b.to - b.last.at - (a.to - a.last.at));
+  const awaited = all.filter(({ isAwaited }) => isAwaited);
   const verdicts: PacketVerdict[] = [];
-  for (const silences of byConnection.values()) verdicts.push(...(await verdictsOf(silences, servers)));
+  for (const own of listsBy(awaited, ({ silent, other }) => [silent, other].sort().join(' ')).values()) {
+    const [longest] = own as [FoundSilence];
+    const silences = own.filter((silence) => isSimultaneous(silence, longest));
+    const traffic = await measureSilence(longest, captures, ports);
+    control.signal?.throwIfAborted();
+    if (!traffic) continue;
+    const blamesNetwork = [...traffic.values()].some((way) => isBroken(way) || lacksPackets(way));
+    const verdict = blamesNetwork
+      ? lossVerdict(silences, traffic)
+      : await freezeVerdict(silences, all, servers);
+    if (verdict) verdicts.push(verdict);
+  }
   return verdicts.sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, MAX_VERDICTS);
 }
 
@@ -71,14 +86,14 @@ const withMargins = ({ from, to }: Interval): Interval => ({
   to: shift(to, PACKET_MARGIN_MS),
 });
 
-const cache = cachedByKey<Omit<CapturedSilence, 'capture'>[]>();
+const cache = cachedByKey<Omit<FoundSilence, 'capture'>[]>();
 
 /** Finds the longest silence of each side of each quorum connection that overlaps a window. */
 async function silencesAround(
   window: Interval,
   capture: DatedLog,
   ports: readonly number[],
-): Promise<Omit<CapturedSilence, 'capture'>[]> {
+): Promise<Omit<FoundSilence, 'capture'>[]> {
   const isQuorum = (end: string): boolean => isQuorumPort(portOf(end), ports);
   const span = withMargins(window);
   const segments = await readSegments(capture, span, ({ from, to }) => isQuorum(from) || isQuorum(to));
@@ -87,12 +102,12 @@ async function silencesAround(
   const longest = new Map(
     finder
       .finish()
-      .filter(({ isAwaited, last, to }) => isAwaited && last.at <= window.to && to >= window.from)
+      .filter(({ last, to }) => last.at <= window.to && to >= window.from)
       .sort((a, b) => a.to - a.last.at - (b.to - b.last.at))
-      .map((silence) => [`${silence.silent} ${silence.other}`, silence]),
+      .map((silence) => [`${silence.silent} ${silence.other} ${silence.isAwaited}`, silence]),
   );
   return [...longest.values()].map((silence) => {
-    const { from, to } = middleOf({ from: silence.last.at, to: silence.to });
+    const { from, to } = middleOf(spanOf(silence));
     const sentElsewhere = segments.some(
       (segment) =>
         segment.from === silence.silent &&
@@ -114,37 +129,54 @@ export const middleOf = ({ from, to }: { readonly from: number; readonly to: num
   to: instant(to - (to - from) / 4),
 });
 
-/**
- * Scores a silence as evidence. ACKs count most, because a capture without them may just have dropped
- * packets.
- */
-const strengthOf = ({ acks, retransmissions }: Silence): number =>
-  acks.length * 1000 + retransmissions.length;
+const spanOf = ({ last, to }: Silence): Span => ({ from: last.at, to });
 
-/** Decides what the silences of one connection show. They must be sorted strongest first. */
-async function verdictsOf(
-  silences: readonly CapturedSilence[],
-  servers?: ServersWithLogs,
-): Promise<PacketVerdict[]> {
-  const [first] = silences as [CapturedSilence];
-  const overlapping = silences.filter(({ last, to }) => last.at < first.to && first.last.at < to);
-  if (first.acks.length === 0) {
-    const isMutual = overlapping.some(({ silent }) => silent === first.other);
-    // A retransmission that arrives from the silent end shows that its host is up, and the link only lossy.
-    const { from, to } = middleOf({ from: first.last.at, to: first.to });
-    if (first.retransmissions.some(({ from: end, at }) => end === first.silent && from < at && at < to))
-      return [describeSilence('packet-loss', first, first.capture)];
-    return [describeSilence(isMutual ? 'link-cut' : 'link-cut-or-host-gone', first, first.capture)];
-  }
-  // The kernel of a frozen process acknowledges everything, until its buffer is full.
-  const lossy = first.acks.some(({ hasZeroWindow }) => hasZeroWindow)
-    ? undefined
-    : overlapping.find(({ stuck }) => stuck.length > 0);
-  if (lossy) return [describeSilence('packet-loss', lossy, lossy.capture)];
-  const wasRunning =
-    overlapping.some(({ silent, sentElsewhere }) => silent === first.silent && sentElsewhere) ||
-    (servers !== undefined && (await loggedDuring(first, servers)));
-  return wasRunning ? [] : [describeSilence('process-stopped', first, first.capture)];
+const isSimultaneous = (a: Silence, b: Silence): boolean => overlapMs(middleOf(spanOf(a)), spanOf(b)) > 0;
+
+/** Names a measured loss. Packets that were late, or may have been, get no verdict. */
+function lossVerdict(
+  silences: readonly FoundSilence[],
+  traffic: ReadonlyMap<string, Measurement>,
+): PacketVerdict | undefined {
+  const ways = [...traffic.values()];
+  const lossy = ways.filter((way) => lacksPackets(way) && !way.mayBeLate);
+  const ofLossySenders = silences.filter(({ silent }) => traffic.get(silent)?.outcome === 'lost');
+  const silence = maxBy(ofLossySenders, ({ retransmissions }) => retransmissions.length) ?? silences[0];
+  if (!silence || lossy.length === 0) return undefined;
+  const wasUp = silences.some(hasArrivals) || ways.some(({ outcome }) => outcome === 'delivered');
+  if (wasUp || lengthOf(spanOf(silence)) < MIN_CUT_MS) return describeSilence('packet-loss', silence);
+  return describeSilence(lossy.length === 2 ? 'link-cut' : 'link-cut-or-host-gone', silence);
+}
+
+/** Whether the silent end's host still sent ACKs or retransmissions. */
+function hasArrivals(silence: Silence): boolean {
+  const meanwhile = silence.retransmissions.filter(isIn(middleOf(spanOf(silence))));
+  return silence.acks.length > 0 || meanwhile.some(({ from }) => from === silence.silent);
+}
+
+/**
+ * Names a host that only acknowledged, if its whole process stood still. One blocked thread looks the same on one
+ * connection, so that takes a proven pause, or a leader that was silent towards another learner too.
+ */
+async function freezeVerdict(
+  silences: readonly FoundSilence[],
+  all: readonly FoundSilence[],
+  servers: ServersWithLogs | undefined,
+): Promise<PacketVerdict | undefined> {
+  const silence = maxBy(silences, ({ acks }) => acks.length);
+  if (!silence || silence.acks.length === 0) return undefined;
+  const myid = servers?.ensemble.addresses.serverAt(silence.silent)?.myid ?? NaN;
+  const middle = middleOf(spanOf(silence));
+  const isPaused = servers?.pauses?.some(
+    (pause) =>
+      pause.location && pause.server.myid === myid && overlapMs(pause, middle) > lengthOf(middle) / 2,
+  );
+  const ofSocket = all.filter((same) => same.silent === silence.silent && isSimultaneous(silence, same));
+  const isSilentToAll =
+    ofSocket.some(({ other }) => other !== silence.other) && !ofSocket.some((same) => same.sentElsewhere);
+  if (!isPaused && !isSilentToAll) return undefined;
+  if (servers && (await loggedDuring(silence, servers))) return undefined;
+  return describeSilence('process-stopped', silence);
 }
 
 async function loggedDuring(silence: Silence, { ensemble, logs }: ServersWithLogs): Promise<boolean> {
@@ -156,5 +188,5 @@ async function loggedDuring(silence: Silence, { ensemble, logs }: ServersWithLog
       !log.quoted &&
       ensemble.memberOf(log.uri)?.node.myid === myid,
   );
-  return hasRecordIn(serverLogs, middleOf({ from: silence.last.at, to: silence.to }));
+  return hasRecordIn(serverLogs, middleOf(spanOf(silence)));
 }

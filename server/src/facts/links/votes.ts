@@ -3,6 +3,7 @@ import { NARROW_CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import type { ServerOutage } from '../outages/outages.ts';
+import { peerIdOf } from '../peers/joinLog.ts';
 
 /** The votes that a server received from another one in a span. */
 export const votesFrom = async (sender: Server, receiver: Server, span: Interval): Promise<Message[]> =>
@@ -30,4 +31,30 @@ export async function votesAfterLoss(
   const [request] = await votesFrom(server, leader, span);
   const [reply] = await votesFrom(leader, server, span);
   return { request, reply };
+}
+
+const ELECTION_MESSAGE_KINDS = [
+  'vote-received',
+  'peer-unreachable',
+  'peer-connection-broken',
+  'peer-connection-yielded',
+  'peer-connecting',
+  'election-handshake-failed',
+] as const;
+
+/**
+ * Returns the last vote that a server received from itself while it heard nothing from a peer. Undefined if
+ * it logged anything about that peer, or about a connection that may be the peer's.
+ */
+export async function lastUnansweredVote(
+  server: Server,
+  peer: Server,
+  span: Interval,
+): Promise<Message | undefined> {
+  const lines = await messagesOf(server, ELECTION_MESSAGE_KINDS, span);
+  if (lines.isSample || lines.some((line) => (peerIdOf(line) ?? peer.myid) === peer.myid)) return undefined;
+  const votes = lines.filter((line) => line.kind === 'vote-received' && peerIdOf(line) === server.myid);
+  // The vote must repeat, which shows that the server was not frozen.
+  const last = votes.at(-1);
+  return last && last.at - span.from >= server.timeoutMs / 2 && votes.length > 2 ? last : undefined;
 }

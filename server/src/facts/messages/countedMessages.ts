@@ -126,6 +126,7 @@ export const COUNTED: readonly CountedMessage[] = [
     (timeout) => (timeout ? t('Link to a follower timed out') : t('Link to a follower failed')),
     { variantOf: timeoutIn },
   ),
+  kind('learner-transaction-timeout', () => t('Follower dropped: transaction timeout')),
   kind(
     'learner-lost-leader',
     (timeout) => (timeout ? t('Link to the leader timed out') : t('Link to the leader failed')),

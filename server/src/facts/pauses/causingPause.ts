@@ -10,6 +10,7 @@ import { findCausingSlowFsync } from '../storage/slowFsync.ts';
 import { withMonitorCause } from './gcEvidence.ts';
 import { explainsOutage, pausesOfGcOnlyServers } from './gcOnlyServers.ts';
 import { freezeByLateNotice } from './lateNotice.ts';
+import { isBrokenOneWay } from './measuredFreeze.ts';
 import { gcPausesOf, pauseUntil, reportedPauses } from './serverPauses.ts';
 
 /**
@@ -27,11 +28,9 @@ export const findCausingPause = cached(
         : await pauseUntil(outage.from, outage.server, cluster);
     if (loggedPause?.location) return withMonitorCause(loggedPause);
     if (end || findCausingSlowFsync(outage, cluster)) return loggedPause;
-    // A server to which nothing gets through in time has nothing to reply to.
-    const [way, back] = (await trafficOf(outage, cluster))?.directions ?? [];
-    if ((way?.outcome === 'lost' || way?.outcome === 'late') && back?.outcome === 'delivered')
-      return undefined;
-    // Packets prove what the silence of a log only suggests.
+    const traffic = await trafficOf(outage, cluster);
+    if (traffic && isBrokenOneWay(traffic)) return undefined;
+    // Silence towards several learners proves what the silence of a leader's log only suggests.
     const capturedPause = (await capturedSilences(outage, cluster))
       .map((silence) => capturedFreeze(silence, cluster))
       .find((freeze) => freeze?.server === outage.server);

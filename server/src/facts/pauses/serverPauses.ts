@@ -15,13 +15,13 @@ import {
 import { listsBy } from '../../log/listsBy.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type Cluster, periodAt, type Server, type ServerPause } from '../cluster.ts';
-import { capturesRuleOutFreeze } from '../links/capturedActivity.ts';
 import { serverName } from '../names.ts';
 import { enclosingSpan, type Omissions } from '../omissions.ts';
 import { NEAR_MS } from '../outages/failures.ts';
 import { inferFreezes } from './inferredFreezes.ts';
 import { jointFreezes } from './jointFreezes.ts';
 import { logsThatMayOverlap, type LogSilence, type SilenceSearch, silencesIn } from './logSilences.ts';
+import { checkInferredFreeze } from './measuredFreeze.ts';
 
 export { noticedAtOnce } from './inferredFreezes.ts';
 
@@ -59,8 +59,12 @@ export async function serverPausesIn(
   candidates.push(...(await jointFreezes(silencesByServer, candidates, yielder)));
   await yielder.yieldIfDue();
   const pauses: ServerPause[] = [];
-  for (const pause of [...listsBy(candidates, ({ server }) => server.node).values()].flatMap(distinctPauses))
-    if (pause.location || !(await capturesRuleOutFreeze(pause.server, pause, cluster))) pauses.push(pause);
+  for (const pause of [...listsBy(candidates, ({ server }) => server.node).values()].flatMap(
+    distinctPauses,
+  )) {
+    const checked = pause.location ? pause : await checkInferredFreeze(pause, cluster);
+    if (checked) pauses.push(checked);
+  }
   return pauses.sort((a, b) => lengthOf(b) - lengthOf(a));
 }
 

@@ -1,13 +1,15 @@
 import { t } from '@vscode/l10n';
-import { withRolesFrom } from '../../correlation/members.ts';
+import { withNamedSockets, withRolesFrom } from '../../correlation/members.ts';
 import type { ServerPause, Cluster } from '../../facts/cluster.ts';
-import { isDisproved, withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
+import { withCapturedFreezes } from '../../facts/links/capturedSilence.ts';
+import { packetVerdicts } from '../../facts/links/packetVerdicts.ts';
+import { capturesOf } from '../../facts/links/usableCaptures.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { withClientAddresses, writersIn } from '../../facts/storage/writes.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
-import { instant, type Interval } from '../../log/instant.ts';
+import { instant, type Interval, overlapMs } from '../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { Correlation, LogHits } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
@@ -62,7 +64,7 @@ export async function withWhatHappened(
     to: instant(Math.max(window.to, Math.min(extent?.to ?? -Infinity, at + INCIDENT_EFFECTS_MS))),
   };
   const loggedPauses = await serverPausesIn(cluster, span, control);
-  const packets = answer.packets?.filter((verdict) => !isDisproved(verdict, incident, cluster));
+  const packets = await packetsWith(loggedPauses, answer, cluster, control);
   const pauses = withCapturedFreezes(loggedPauses, packets ?? [], cluster);
   const still = await mapConcurrently(pauses, 1, toProtocolPause);
   const yielder = new Yielder(control);
@@ -100,6 +102,22 @@ export async function withWhatHappened(
     { ...extended, state, ...(nearest && { nearestFinding: nearest }), ...lines, logs: marked },
     omissionNotes(nearbyIncidents, span),
   );
+}
+
+/** Judges the silent connections again if a pause is proven, because only that shows a stopped process. */
+async function packetsWith(
+  pauses: readonly ServerPause[],
+  { packets, window }: Correlation,
+  cluster: Cluster,
+  control: TaskControl,
+): Promise<Correlation['packets']> {
+  if (!pauses.some((pause) => pause.location && overlapMs(pause, window) > 0)) return packets;
+  const { ensemble, logs } = cluster;
+  const span = { from: instant(window.from), to: instant(window.to) };
+  // The pause is known already, so this is not worth reading another capture.
+  const captures = capturesOf(cluster).filter(({ log }) => log.timeIndexIfBuilt?.());
+  const verdicts = await packetVerdicts(captures, span, { ensemble, logs, pauses }, control);
+  return verdicts.length > 0 ? withNamedSockets(verdicts, ensemble) : packets;
 }
 
 /** Makes an occurrence of a problem lead to its own page, and not to that of the last one. */

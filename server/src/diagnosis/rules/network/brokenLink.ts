@@ -3,6 +3,7 @@ import { type Cluster, periodAt, type Server, troublesBetween } from '../../../f
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { type LeaderLink, leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { hostIn } from '../../../facts/links/linkLines.ts';
+import { isBroken, lacksPackets } from '../../../facts/links/traffic/direction.ts';
 import type { LostLink } from '../../../facts/links/traffic/lostLink.ts';
 import {
   clearsNetwork,
@@ -73,7 +74,7 @@ export async function findMeasuredLink(
   const bothSent =
     way.outcome !== 'reset' &&
     (way.sign === 'dropped-by-host' ||
-      ((showsLoss(way) || way.outcome === 'late') && back.outcome !== 'unknown'));
+      ((lacksPackets(way) || way.outcome === 'late') && (back.outcome !== 'unknown' || isBroken(back))));
   return {
     peer: way.from === outage.server ? way.to : way.from,
     way,
@@ -99,10 +100,6 @@ function cameBackAtOnce({ servers: { leader }, trouble }: LostLink): boolean {
     )
   );
 }
-
-/** Whether packets were lost, even if their direction is unknown. */
-export const showsLoss = ({ outcome, sign }: Direction): boolean =>
-  outcome === 'lost' || sign === 'unanswered' || sign === 'dropped-by-host';
 
 /** The `verbPhraseForAll` that network rules share, so that their servers are named in one sentence. */
 export const cutOffFromLeader = (): string => t('were cut off from the leader');

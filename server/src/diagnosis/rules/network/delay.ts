@@ -1,10 +1,14 @@
 import { t } from '@vscode/l10n';
-import { sentences } from '../../../advice/step.ts';
+import { type AdviceStep, sentences } from '../../../advice/step.ts';
 import type { Direction } from '../../../facts/links/traffic/traffic.ts';
 import { serverName } from '../../../facts/names.ts';
 import { formatDataSize } from '../../../protocol/dataSize.ts';
 import type { Rule } from '../../rule.ts';
 import { findMeasuredLink, lostContactWithLeader } from './brokenLink.ts';
+import { checkWhatHoldsPackets, figureOf } from './linkSteps.ts';
+
+/** Less traffic than this fills no link, in bytes per second. */
+const MIN_BUSY_RATE = 100_000;
 
 export const networkDelay: Rule = {
   id: 'network/delay',
@@ -13,14 +17,13 @@ export const networkDelay: Rule = {
   doc: {
     title: 'Packets between two servers arrived too late',
     evidence: 'The [traffic](traffic.md) of the connection that timed out is `late`.',
-    fix: 'Look for other traffic that fills the link, such as a backup or a copy, and for traffic shaping: `tc -s qdisc`.',
+    fix: 'If the hosts carried much traffic, look for a backup or a copy that fills the link. Otherwise check for traffic shaping (`tc -s qdisc`), a congested switch, pause frames and starved network interrupts.',
   },
   async whyDown(outage, cluster) {
     const link = await findMeasuredLink(outage, cluster);
     if (link?.way.outcome !== 'late' || !link.bothRan) return undefined;
     const { way, back, peer, evidence } = link;
     const [from, to] = [serverName(way.from), serverName(way.to)];
-    const [sent, received] = [rateOf(way, 'IpOutOctetsPerSecond'), rateOf(back, 'IpInOctetsPerSecond')];
     return {
       certainty: 'proven',
       servers: [outage.server],
@@ -31,24 +34,28 @@ export const networkDelay: Rule = {
         t('Packets from {0} reached {1} too late.', from, to),
         back.outcome === 'delivered' && t('The other direction worked.'),
       ),
-      fix: () => ({
-        text: sentences(
-          t(
-            'Look for other traffic on the link from {0} to {1} at that time, such as a backup or a copy, and for traffic shaping.',
-            from,
-            to,
-          ),
-          sent && received && t('The first host sent {0}/s, and the second received {1}/s.', sent, received),
-        ),
-        command: 'tc -s qdisc',
-        servers: [way.from, way.to],
-      }),
+      fix: () => delayStep(way, back),
       evidence,
     };
   },
 };
 
-function rateOf({ figures }: Direction, field: string): string | undefined {
-  const rate = figures.find(({ name }) => name === field);
-  return rate && formatDataSize(rate.value);
+function delayStep(way: Direction, back: Direction): AdviceStep {
+  const step = checkWhatHoldsPackets(way);
+  const sent = figureOf(way, 'IpOutOctetsPerSecond') ?? 0;
+  const received = figureOf(back, 'IpInOctetsPerSecond') ?? 0;
+  if (sent < MIN_BUSY_RATE && received < MIN_BUSY_RATE) return step;
+  const from = serverName(way.from);
+  const to = serverName(way.to);
+  const text = sentences(
+    t(
+      'Look for other traffic on the link from {0} to {1} at that time, such as a backup or a copy, and for traffic shaping.',
+      from,
+      to,
+    ),
+    sent > received
+      ? t('The host of {0} sent {1}/s.', from, formatDataSize(sent))
+      : t('The host of {0} received {1}/s.', to, formatDataSize(received)),
+  );
+  return { ...step, text };
 }

@@ -1,8 +1,9 @@
 import { t } from '@vscode/l10n';
 import { checkKernelLog } from '../../../advice/inspect.ts';
+import { lacksPackets } from '../../../facts/links/traffic/direction.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Rule } from '../../rule.ts';
-import { cutOffFromLeader, findMeasuredLink, showsLoss } from './brokenLink.ts';
+import { cutOffFromLeader, findMeasuredLink } from './brokenLink.ts';
 
 export const hostUnreachable: Rule = {
   id: 'network/host-unreachable',
@@ -16,16 +17,15 @@ export const hostUnreachable: Rule = {
   },
   async whyDown(outage, cluster) {
     const failure = await findMeasuredLink(outage, cluster);
-    if (!failure || failure.bothRan || !showsLoss(failure.way) || failure.way.to !== outage.server)
+    if (!failure || failure.bothRan || !lacksPackets(failure.way) || failure.way.to !== outage.server)
       return undefined;
     return {
       certainty: 'proven',
       servers: [outage.server],
       label: t('Unreachable'),
-      verbPhrase: t(
-        'became unreachable from {0} (its network link or host was down)',
-        serverName(failure.peer),
-      ),
+      verbPhrase: failure.way.mayBeLate
+        ? t('became unreachable from {0}', serverName(failure.peer))
+        : t('became unreachable from {0} (its network link or host was down)', serverName(failure.peer)),
       verbPhraseForAll: cutOffFromLeader,
       fix: () =>
         checkKernelLog(

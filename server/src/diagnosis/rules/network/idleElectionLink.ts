@@ -4,12 +4,12 @@ import { restart } from '../../../advice/restart.ts';
 import { changeSetting } from '../../../advice/settings.ts';
 import { periodAt, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
+import { lastUnansweredVote } from '../../../facts/links/votes.ts';
+import type { Message } from '../../../facts/messages/messages.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
 import { longestElection } from '../../../facts/outages/elections.ts';
 import { beganWithSilence } from '../../../facts/outages/failures.ts';
-import { peerIdOf } from '../../../facts/peers/joinLog.ts';
-import { type Interval, shift } from '../../../log/instant.ts';
+import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 
 export const idleElectionLink: Rule = {
@@ -70,29 +70,3 @@ export const idleElectionLink: Rule = {
     };
   },
 };
-
-const ELECTION_MESSAGE_KINDS = [
-  'vote-received',
-  'peer-unreachable',
-  'peer-connection-broken',
-  'peer-connection-yielded',
-  'peer-connecting',
-  'election-handshake-failed',
-] as const;
-
-/**
- * Returns the last vote that a server received from itself while it heard nothing from a peer. Undefined if
- * it logged anything about that peer, or about a connection that may be the peer's.
- */
-async function lastUnansweredVote(
-  server: Server,
-  peer: Server,
-  span: Interval,
-): Promise<Message | undefined> {
-  const lines = await messagesOf(server, ELECTION_MESSAGE_KINDS, span);
-  if (lines.isSample || lines.some((line) => (peerIdOf(line) ?? peer.myid) === peer.myid)) return undefined;
-  const votes = lines.filter((line) => line.kind === 'vote-received' && peerIdOf(line) === server.myid);
-  // The vote must repeat, which shows that the server was not frozen.
-  const last = votes.at(-1);
-  return last && last.at - span.from >= server.timeoutMs / 2 && votes.length > 2 ? last : undefined;
-}

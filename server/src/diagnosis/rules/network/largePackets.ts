@@ -1,10 +1,10 @@
 import { t } from '@vscode/l10n';
-import { pingLargePackets } from '../../../advice/inspect.ts';
 import { checkServing } from '../../../advice/restart.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { stalledSyncs } from '../../../facts/peers/stalledSyncs.ts';
 import type { Rule } from '../../rule.ts';
+import { pingMeasuredSize } from './linkSteps.ts';
 import { findMeasuredLoss } from './measuredLoss.ts';
 
 export const largePackets: Rule = {
@@ -27,6 +27,7 @@ export const largePackets: Rule = {
     const { server } = outage;
     const leader = last.sent.server;
     const [name, leaderName] = [serverName(server), serverName(leader)];
+    const ping = await pingMeasuredSize(leader, server, outage, cluster);
     return {
       certainty: 'likely',
       servers: [server],
@@ -36,7 +37,7 @@ export const largePackets: Rule = {
         t('could not sync with the leader, probably because large packets are lost (MTU)'),
       hedgedTexts: ['verbPhrase', 'verbPhraseForAll'],
       detail: t('Votes and the handshake got through {0} times, but the data never did.', stalled.length),
-      fix: (deployment) => [pingLargePackets(leader, server, cluster), checkServing(deployment, [server])],
+      fix: (deployment) => [ping, checkServing(deployment, [server])],
       evidence: [
         asEvidence(last.timedOut, t('{0} timed out waiting for the data', name), stalled.length),
         asEvidence(last.sent, t('{0} sent the data', leaderName)),

@@ -1,57 +1,93 @@
 import { t } from '@vscode/l10n';
-import { pingLargePackets } from '../../../advice/inspect.ts';
 import { sentences, type Steps } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { isBroken, lacksPackets } from '../../../facts/links/traffic/direction.ts';
 import { DROP_FIELDS } from '../../../facts/links/traffic/readSamples.ts';
 import type { Direction } from '../../../facts/links/traffic/traffic.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import { stalledSyncs } from '../../../facts/peers/stalledSyncs.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding } from '../../rule.ts';
-import { cutOffFromLeader, findMeasuredLink, showsLoss } from './brokenLink.ts';
+import { cutOffFromLeader, findMeasuredLink, type MeasuredLink } from './brokenLink.ts';
+import { checkWhatHoldsPackets, pingMeasuredSize, withWayBack } from './linkSteps.ts';
 
-/** Describes measured packet loss between running servers, if it has this form. `any` is neither of the others. */
+/** Each form is the cause of one rule. */
+type LossForm = 'large' | 'one-way' | 'lost-or-late' | 'any';
+
+const isOneWay = ({ way, back }: MeasuredLink): boolean => isBroken(way) && back.outcome === 'delivered';
+
+function formOf(link: MeasuredLink): LossForm {
+  if (link.way.sign === 'only-large') return 'large';
+  if (isOneWay(link)) return 'one-way';
+  return link.way.mayBeLate ? 'lost-or-late' : 'any';
+}
+
+/** Describes the packets that were missing between running servers, if the measurement has this form. */
 export async function findMeasuredLoss(
-  form: 'large' | 'one-way' | 'any',
+  form: LossForm,
   outage: ServerOutage,
   cluster: Cluster,
 ): Promise<Finding | undefined> {
   const link = await findMeasuredLink(outage, cluster);
-  if (!link?.bothRan || !showsLoss(link.way)) return undefined;
-  const { way, back, evidence } = link;
-  const isOneWay = way.outcome === 'lost' && back.outcome === 'delivered';
-  if (form !== (way.sign === 'only-large' ? 'large' : isOneWay ? 'one-way' : 'any')) return undefined;
-  const peer = serverName(link.peer);
-  const texts = {
-    large: {
-      label: t('Large packets lost'),
-      verbPhrase: t('was cut off from {0} by the loss of large packets', peer),
-    },
-    'one-way': {
-      label: t('One-way packet loss'),
-      verbPhrase: t('was cut off from {0} by packet loss in one direction', peer),
-    },
-    any: { label: t('Packet loss'), verbPhrase: t('was cut off from {0} by packet loss', peer) },
-  };
-  return {
-    ...texts[form],
+  if (!link?.bothRan || !lacksPackets(link.way) || formOf(link) !== form) return undefined;
+  const { way, peer, evidence } = link;
+  const names = [serverName(outage.server), serverName(peer)];
+  const hasDirection = form === 'large' || form === 'one-way' || way.sign === 'dropped-by-host';
+  const steps = await stepsFor(link, outage, cluster);
+  const finding: Finding = {
+    ...headlineOf(link),
     certainty: 'proven',
     servers: [outage.server],
     verbPhraseForAll: cutOffFromLeader,
-    text: t('packet loss between {0} and {1}', serverName(outage.server), peer),
-    ...(form !== 'any' || way.sign === 'dropped-by-host'
-      ? { detail: sentences(lossText(way), isOneWay && t('The other direction worked.')) }
-      : {}),
-    fix: () =>
-      form === 'large' ? pingLargePackets(way.from, way.to, cluster) : lossSteps(way, back, outage),
+    text: way.mayBeLate
+      ? t('packet loss or delay between {0} and {1}', ...names)
+      : t('packet loss between {0} and {1}', ...names),
+    ...(hasDirection && {
+      detail: sentences(lossText(way), isOneWay(link) && t('The other direction worked.')),
+    }),
+    fix: () => steps,
     evidence,
   };
+  return withWayBack(finding, outage, peer);
+}
+
+function headlineOf(link: MeasuredLink): Pick<Finding, 'label' | 'verbPhrase'> {
+  const peer = serverName(link.peer);
+  if (link.way.sign === 'only-large')
+    return {
+      label: t('Large packets lost'),
+      verbPhrase: t('was cut off from {0} by the loss of large packets', peer),
+    };
+  if (link.way.mayBeLate)
+    return {
+      label: t('Packet loss or delay'),
+      verbPhrase: t('was cut off from {0} by packet loss or delay', peer),
+    };
+  if (isOneWay(link))
+    return {
+      label: t('One-way packet loss'),
+      verbPhrase: t('was cut off from {0} by packet loss in one direction', peer),
+    };
+  return { label: t('Packet loss'), verbPhrase: t('was cut off from {0} by packet loss', peer) };
+}
+
+async function stepsFor({ way, back }: MeasuredLink, outage: ServerOutage, cluster: Cluster): Promise<Steps> {
+  if (way.sign === 'only-large') return pingMeasuredSize(way.from, way.to, outage, cluster);
+  // After a second stalled sync, the details name the MTU.
+  const [, stalled] = await stalledSyncs(outage, cluster);
+  return [
+    stalled && (await pingMeasuredSize(stalled.sent.server, outage.server, outage, cluster)),
+    lossSteps(way, back, outage),
+    way.mayBeLate && !stalled && checkWhatHoldsPackets(way),
+  ];
 }
 
 function lossText({ from, to, sign }: Direction): string {
   const names = [serverName(from), serverName(to)];
   if (sign === 'only-large')
     return t('Only small packets from {0} reached {1}, as with a wrong MTU.', ...names);
+  if (sign === 'missing') return t('Packets from {0} did not reach {1} in time (lost or delayed).', ...names);
   return sign === 'dropped-by-host'
     ? t('Packets from {0} reached the host of {1}, which did not acknowledge them.', ...names)
     : t('Packets from {0} did not reach {1}.', ...names);

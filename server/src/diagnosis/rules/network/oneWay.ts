@@ -6,9 +6,10 @@ import { votesAfterLoss } from '../../../facts/links/votes.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
 import { shift } from '../../../log/instant.ts';
-import type { Rule } from '../../rule.ts';
+import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, findTimedOutLink } from './brokenLink.ts';
+import { withWayBack } from './linkSteps.ts';
 import { findMeasuredLoss } from './measuredLoss.ts';
 
 export const oneWay: Rule = {
@@ -18,7 +19,7 @@ export const oneWay: Rule = {
   doc: {
     title: 'Packets were lost in one direction',
     evidence:
-      "A server and its leader timed out waiting for each other. The server's vote then reached the leader, but the leader's reply did not arrive. It is proven if the [traffic](traffic.md) is `lost` in one direction and `delivered` in the other.",
+      "A server and its leader timed out waiting for each other. The server's vote then reached the leader, but the leader's reply did not arrive. It is proven if the [traffic](traffic.md) is `delivered` in one direction, and shows missing packets in the other.",
     lookalike: 'A cut in both directions, where the vote does not reach the leader either.',
     fix: "Check the inbound firewall rules of the server's host, the outbound rules of the leader's host, and the route from the leader.",
   },
@@ -36,7 +37,7 @@ export const oneWay: Rule = {
     const [waiting] = await messagesOf(server, ['election-waiting'], waited);
     if (!waiting) return undefined;
     const [name, leader] = [serverName(server), serverName(link.leader)];
-    return {
+    const finding: Finding = {
       certainty: 'likely',
       servers: [server],
       label: t('One-way partition'),
@@ -58,5 +59,6 @@ export const oneWay: Rule = {
         asEvidence(waiting, t('{0} got no reply from {1}', name, leader)),
       ],
     };
+    return withWayBack(finding, outage, link.leader);
   },
 };

@@ -1,19 +1,24 @@
 import { t } from '@vscode/l10n';
 import { capturePackets } from '../../../advice/collect.ts';
+import { checkDuplicateAddress } from '../../../advice/inspect.ts';
 import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.ts';
 import { withEnglishErrors } from '../../../zookeeper/exceptions/systemErrors.ts';
-import type { Server } from '../../../facts/cluster.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
+import { earlierResetOf } from '../../../facts/links/traffic/lostLink.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { failedWith } from '../../../facts/messages/stackTrace.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
+import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { filterByPattern } from '../../../facts/peers/joinLog.ts';
 import { shift } from '../../../log/instant.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
 import type { Finding, Rule } from '../../rule.ts';
+import { troubleEvidence } from '../../troubleEvidence.ts';
 import { findMeasuredLink, keptRunning, lostContactWithLeader, type MeasuredLink } from './brokenLink.ts';
+import { withWayBack } from './linkSteps.ts';
 
 /** Whether the host's own kernel closed the connection, as it does for `ss --kill` or a network agent. */
 const wasAborted = ({ text }: TroubleMessage): boolean =>
@@ -45,10 +50,10 @@ export const connectionReset: Rule = {
   doc: {
     title: 'Something between two servers resets their connection',
     evidence:
-      'A learner and its leader both keep running, and the first error of each is `Connection reset`, `Broken pipe` or `connection abort`. An end that closes the connection itself logs another reason. It is proven if the [traffic](traffic.md) has an RST that its sender did not send, or one whose sender went on waiting for data.',
+      'A learner and its leader both keep running, and the first error of each is `Connection reset`, `Broken pipe` or `connection abort`. An end that closes the connection itself logs another reason. It is also likely if the leader logs a reset, and the learner goes on waiting until its timeout. It is proven if the [traffic](traffic.md) has an RST that its sender did not send, or one whose sender went on waiting for data.',
     lookalike:
       'A server that ends, or closes the connection itself. Its log then has a new start or another error.',
-    fix: 'Look for a firewall, NAT or proxy between the two hosts that changed or lost its state. In a [capture](#collect-evidence) on both, an RST that neither sent comes from it.',
+    fix: 'Look for a firewall, NAT or proxy between the two hosts that changed or lost its state. In a [capture](#collect-evidence) on both, an RST that neither sent comes from it, or from another machine with the same IP address.',
   },
   async whyDown(outage, cluster) {
     const { server } = outage;
@@ -58,8 +63,10 @@ export const connectionReset: Rule = {
       // A process that closes its socket with unread data sends an RST too, and then logs neither of these.
       const own = measured.way.from === server ? lost : (leaderTimeout ?? leaderError);
       if (measured.way.sign === 'forged' || (own && (wasReset(own) || own.category.endsWith('-silence'))))
-        return describeReset(measured, server);
+        return withWayBack(describeReset(measured, server, cluster), outage, measured.peer);
     }
+    const oneSided = await findOneSidedReset(outage, cluster);
+    if (oneSided) return oneSided;
     if (!leader || !lost || !leaderError || leaderTimeout) return undefined;
     const reset = wasReset(leaderError) && (await findResetLine(lost, server));
     if (!reset || !(await keptRunning(outage, cluster))) return undefined;
@@ -83,11 +90,7 @@ export const connectionReset: Rule = {
               'The connection was aborted on the host of {0}. Look there for a firewall, network plugin or security agent that closes sockets.',
               abortingHost,
             )
-          : t(
-              'Look for a firewall, NAT or proxy between {0} and {1} that was changed, restarted or failed over at that time.',
-              name,
-              leaderName,
-            ),
+          : lookBetween(name, leaderName),
         capturePackets(deployment, [server, leader]),
       ],
       evidence: [
@@ -98,13 +101,43 @@ export const connectionReset: Rule = {
   },
 };
 
-function describeReset({ way, peer, evidence }: MeasuredLink, server: Server): Finding {
-  const [from, to] = [serverName(way.from), serverName(way.to)];
-  const lookBetween = t(
+const lookBetween = (from: string, to: string): string =>
+  t(
     'Look for a firewall, NAT or proxy between {0} and {1} that was changed, restarted or failed over at that time.',
     from,
     to,
   );
+
+/** Describes a reset that only the leader got. The learner did not close the connection, because it went on waiting. */
+async function findOneSidedReset(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+  const { server } = outage;
+  const { leader, lost } = leaderLinkOf(outage, cluster);
+  const reset = earlierResetOf(outage, cluster);
+  if (!leader || !reset || !(await keptRunning(outage, cluster))) return undefined;
+  const name = serverName(server);
+  const leaderName = serverName(leader);
+  const finding: Finding = {
+    certainty: 'likely',
+    servers: [server],
+    label: t('Connection reset'),
+    verbPhrase: t('lost its connection to {0} through a TCP reset', leaderName),
+    verbPhraseForAll: lostContactWithLeader,
+    detail: t('Only {0} saw the reset, and {1} waited until its timeout.', leaderName, name),
+    fix: (deployment) => [
+      lookBetween(name, leaderName),
+      checkDuplicateAddress(server, cluster),
+      capturePackets(deployment, [server, leader]),
+    ],
+    evidence: [
+      asEvidence(reset, t('the connection was reset on {0}', leaderName)),
+      troubleEvidence(lost, cluster),
+    ],
+  };
+  return withWayBack(finding, outage, leader);
+}
+
+function describeReset({ way, peer, evidence }: MeasuredLink, server: Server, cluster: Cluster): Finding {
+  const [from, to] = [serverName(way.from), serverName(way.to)];
   return {
     certainty: 'proven',
     servers: [server],
@@ -123,7 +156,7 @@ function describeReset({ way, peer, evidence }: MeasuredLink, server: Server): F
           'Look on the host of {0} for a firewall, network plugin or security agent that resets connections.',
           from,
         ),
-      way.sign !== 'sent-by-host' && lookBetween,
+      way.sign !== 'sent-by-host' && [lookBetween(from, to), checkDuplicateAddress(way.from, cluster)],
     ],
     evidence,
   };

@@ -1,6 +1,5 @@
 import { t } from '@vscode/l10n';
 import { capturePackets } from '../../../advice/collect.ts';
-import { pingLargePackets } from '../../../advice/inspect.ts';
 import { type Cluster, periodAt, type Server, troublesBetween } from '../../../facts/cluster.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
@@ -11,6 +10,7 @@ import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { lostContactWithLeader, mayBeNetwork } from './brokenLink.ts';
+import { pingMeasuredSize } from './linkSteps.ts';
 
 /** A running server logs a closed connection within this time of the other end closing it, in ms. */
 const LOG_CLOSE_MS = 500;
@@ -30,6 +30,7 @@ export const stalledDirection: Rule = {
     if (!stall || !(await mayBeNetwork(outage, cluster))) return undefined;
     const { sender, receiver, timeout, closed } = stall;
     const [from, to] = [serverName(sender), serverName(receiver)];
+    const ping = await pingMeasuredSize(sender, receiver, outage, cluster);
     return {
       certainty: 'possible',
       servers: [outage.server],
@@ -44,10 +45,7 @@ export const stalledDirection: Rule = {
       verbPhrase: t('dropped out after no data from {0} reached {1}', from, to),
       verbPhraseForAll: lostContactWithLeader,
       detail: t('Both were running: {0} timed out, and {1} noticed that at once.', to, from),
-      fix: (deployment) => [
-        pingLargePackets(sender, receiver, cluster),
-        capturePackets(deployment, [sender, receiver]),
-      ],
+      fix: (deployment) => [ping, capturePackets(deployment, [sender, receiver])],
       evidence: [troubleEvidence(timeout, cluster), troubleEvidence(closed, cluster)],
     };
   },

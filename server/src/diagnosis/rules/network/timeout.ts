@@ -3,9 +3,11 @@ import { capturePackets, enablePauseMonitor } from '../../../advice/collect.ts';
 import { votesAfterLoss } from '../../../facts/links/votes.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { Rule } from '../../rule.ts';
+import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, findTimedOutLink, lostContactWithLeader } from './brokenLink.ts';
+import { withWayBack } from './linkSteps.ts';
+import { findMeasuredLoss } from './measuredLoss.ts';
 
 /** A leader answers a vote at once. A later answer may only show that the network was back, in ms. */
 const REPLY_MS = 2_000;
@@ -17,12 +19,14 @@ export const networkTimeout: Rule = {
   doc: {
     title: 'A server was cut off from its leader',
     evidence:
-      'Both kept running, and both timed out waiting for each other. If only the leader timed out, and the server found the connection closed later, it may as well have been frozen.',
+      'Both kept running, and both timed out waiting for each other. If only the leader timed out, and the server found the connection closed later, it may as well have been frozen. It is proven if the [traffic](traffic.md) shows missing packets, but not whether they were lost or delayed.',
     lookalike:
       'A freeze of either server. The frozen one does not time out by itself, and finds the connection closed when it resumes.',
     fix: 'Check firewalls and the network between the two hosts. A [capture](#collect-evidence) of the quorum ports shows which packets are lost.',
   },
   async whyDown(outage, cluster) {
+    const measured = await findMeasuredLoss('lost-or-late', outage, cluster);
+    if (measured) return measured;
     const link = await findTimedOutLink(outage, cluster);
     if (!link) return undefined;
     const [name, leader] = [serverName(outage.server), serverName(link.leader)];
@@ -47,7 +51,7 @@ export const networkTimeout: Rule = {
         ],
         evidence: [troubleEvidence(link.lost, cluster)],
       };
-    return {
+    const finding: Finding = {
       certainty: 'likely',
       servers: [outage.server],
       label: t('Network timeout'),
@@ -62,5 +66,6 @@ export const networkTimeout: Rule = {
       ],
       evidence: [troubleEvidence(link.lost, cluster)],
     };
+    return withWayBack(finding, outage, link.leader);
   },
 };

@@ -3,6 +3,7 @@ import { takeThreadDump } from '../../../advice/collect.ts';
 import { periodAt } from '../../../facts/cluster.ts';
 import { clearsNetwork } from '../../../facts/links/traffic/traffic.ts';
 import { serverName } from '../../../facts/names.ts';
+import { hasGcLogAt } from '../../../facts/pauses/gcEvidence.ts';
 import { serverPausesIn } from '../../../facts/pauses/serverPauses.ts';
 import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
@@ -15,8 +16,8 @@ export const notReading: Rule = {
   doc: {
     title: 'A server did not read from its connection',
     evidence:
-      'The [traffic](traffic.md) of the connection that timed out is `unread`, and no pause or slow fsync explains that. It is only possible if the host acknowledged everything, and nothing shows its receive queue.',
-    fix: 'Check the CPU limits of the process, and what else ran on its host. A thread dump during the next occurrence shows what the reading thread waits for.',
+      'The [traffic](traffic.md) of the connection that timed out is `unread`, and no pause or slow fsync explains that. A silent log is no pause here, because one blocked thread leaves the same. It is only possible if the host acknowledged everything, and nothing shows its receive queue.',
+    fix: 'A thread dump during the next occurrence shows what the reading thread waits for. Check the CPU limits of the process, and what else ran on its host.',
   },
   async whyDown(outage, cluster) {
     const link = await findMeasuredLink(outage, cluster);
@@ -33,6 +34,7 @@ export const notReading: Rule = {
       if (isPaused || !link.bothRan || periodAt(reader, span.to)?.role !== 'leading') return undefined;
     }
     const [name, sender] = [serverName(reader), serverName(way.from)];
+    const hasGcLog = await hasGcLogAt(outage.from, reader);
     return {
       certainty: way.outcome === 'unread' ? 'proven' : 'possible',
       isMechanism: true,
@@ -42,7 +44,7 @@ export const notReading: Rule = {
         verbPhrase: isOwn
           ? t('did not reply to {0} in time', sender)
           : t('got no reply from {0} in time', name),
-        suspects: t('a blocked thread, a slow disk or a lack of CPU time on {0}', name),
+        suspects: t('a blocked thread, a pause or freeze, a slow disk or a lack of CPU time on {0}', name),
       },
       label: t('Not reading'),
       verbPhrase: isOwn
@@ -50,14 +52,15 @@ export const notReading: Rule = {
         : t('dropped out because {0} did not read from their connection in time', name),
       ...(isCleared && { detail: t('The network delivered the packets in both directions.') }),
       fix: () => [
-        t(
-          'Check the CPU limits of {0}, and what else used the CPU, memory or disk of its host at that time.',
-          name,
-        ),
         takeThreadDump(
           t('If it happens again, a thread dump of {0} shows what its threads wait for.', name),
           [reader],
         ),
+        t(
+          'Check the CPU limits of {0}, and what else used the CPU, memory or disk of its host at that time.',
+          name,
+        ),
+        !hasGcLog && { text: t('Add the GC log of {0} to rule out a GC pause.', name), suspect: 'gc' },
       ],
       evidence,
     };

@@ -8,7 +8,12 @@ import type { WithTraffic } from '../../../protocol/traffic.ts';
 import { SECOND_MS } from '../../../protocol/units.ts';
 import { nameOf } from '../../../workspace/rotation/rotation.ts';
 import type { Cluster, Server } from '../../cluster.ts';
-import { type LineMark, marksAround, samplingIntervalOf } from '../../gaps/recordedMarks.ts';
+import {
+  type LineMark,
+  marksAround,
+  missingDataFileBefore,
+  samplingIntervalOf,
+} from '../../gaps/recordedMarks.ts';
 import { findSourceGap, type SourceGap } from '../../gaps/sourceGap.ts';
 import { serverName } from '../../names.ts';
 import { skippedCapturesOf } from '../usableCaptures.ts';
@@ -27,9 +32,11 @@ export async function dataGapOf(
   { recordings, link, directions }: LinkTraffic,
   cluster: Cluster,
 ): Promise<{ row: GapRow | undefined; capturedLater: Server[] }> {
+  const { wait } = link;
+  if (!wait) return { row: undefined, capturedLater: [] };
   const isMeasured = directions.some((way) => isFault(way) || way.sign || way.outcome === 'delivered');
   // Data of an unknown host may be that of any server.
-  const relevant = link.timeout.waiter ? recordings.filter(({ host }) => host ?? !isMeasured) : [];
+  const relevant = recordings.filter(({ host }) => host ?? !isMeasured);
   const rows: GapRow[] = [];
   const capturedLater: Server[] = [];
   for (const files of listsBy(relevant, (file) => `${file.host} ${isCapture(file.log)}`).values()) {
@@ -37,14 +44,13 @@ export async function dataGapOf(
     const server = file.host && link.servers[file.host];
     const source = server ? serverName(server) : nameOf(file.log);
     // An unreadable file is reported where it is measured.
-    const marks = await marksAround(files, link.timeout).catch(() => []);
+    const marks = await marksAround(files, wait).catch(() => []);
     const row = isCapture(file.log)
-      ? captureRow(withSkipped(marks, file, link, cluster), source, link.timeout)
-      : tcpmonRow(marks, source, link.timeout, isMeasured);
+      ? captureRow(withSkipped(marks, file, link, cluster), source, wait)
+      : await tcpmonRow(files, marks, source, wait, isMeasured);
     if (!row) continue;
     rows.push(row);
-    if (server && isCapture(file.log) && marks.some(({ at }) => at > link.timeout.to))
-      capturedLater.push(server);
+    if (server && isCapture(file.log) && marks.some(({ at }) => at > wait.to)) capturedLater.push(server);
   }
   const [first] = rows;
   const words = rows.map((row) => row.words).join(' ');
@@ -67,15 +73,20 @@ function withSkipped(
   return [...marks, ...starts].sort((a, b) => a.at - b.at);
 }
 
-function tcpmonRow(
+async function tcpmonRow(
+  files: readonly Recording[],
   marks: readonly LineMark[],
   source: string,
   timeout: Span,
   isMeasured: boolean,
-): GapRow | undefined {
+): Promise<GapRow | undefined> {
   const intervalMs = samplingIntervalOf(marks);
   const gap = findSourceGap(marks, timeout, Math.max(SLACK_MS, 1.5 * intervalMs));
-  if (gap) return { ...edgeOf(gap), words: tcpmonText(gap, source, timeout) };
+  if (gap) {
+    const words = tcpmonText(gap, source, timeout);
+    const reason = await missingFileText(gap, files);
+    return { ...edgeOf(gap), words: reason ? t('{0} {1}', words, reason) : words };
+  }
   const last = marks.findLast(({ at }) => at <= timeout.to);
   // Sparse samples matter if none is in the timeout, or if nothing else was measured.
   if (!last || last.at >= (isMeasured ? timeout.from : timeout.to - SLACK_MS)) return undefined;
@@ -98,6 +109,16 @@ function tcpmonText(gap: SourceGap, source: string, timeout: Span): string {
     source,
     formatDuration(gap.next.at - gap.last.at),
     last,
+  );
+}
+
+/** A backup lacks the data file that was open when tcpmon last ended, because that stays uncompressed. */
+async function missingFileText(gap: SourceGap, files: readonly Recording[]): Promise<string | undefined> {
+  const number = gap.kind === 'hole' ? await missingDataFileBefore(gap.next, files) : undefined;
+  if (number === undefined) return undefined;
+  return t(
+    "{0} is missing. tcpmon's backup leaves out uncompressed files, so copy its whole db/ folder from that host.",
+    `tcpmon-dataf-${number}`,
   );
 }
 

@@ -7,9 +7,11 @@ import type { TrafficFigure } from '../../../protocol/traffic.ts';
 import {
   type ByEnd,
   byEnd,
+  certainLossMs,
   type End,
   ENDS,
   figure,
+  isBroken,
   type LastTimeout,
   maxBy,
   type Measurement,
@@ -17,7 +19,8 @@ import {
   type Reading,
   significantMs,
 } from './direction.ts';
-import { type CapturePair, JITTER_MS, pairCaptures, sentBy, type Transit } from './matchPackets.ts';
+import { knownTransits } from './knownTransits.ts';
+import { type CapturePair, JITTER_MS, pairCaptures, type Transit } from './matchPackets.ts';
 import { ACK_MS, hasFirstByteOf, isIn, type PacketFlow, packetFlowOf } from './packetFlow.ts';
 import type { Capture, Packet } from './readCaptures.ts';
 
@@ -71,35 +74,13 @@ export function measureCaptures(
   });
   return byEnd((end, other) => {
     const [way, back] = [ways[end], ways[other]];
-    const isBackBroken = faults[other]?.outcome === 'lost' || faults[other]?.outcome === 'late';
     const reading =
       faults[end] ??
-      (isBackBroken ? arrivedMeanwhile(way, back) : (unanswered(way, back) ?? acknowledged(way, back)));
+      (isBroken(faults[other])
+        ? arrivedMeanwhile(way, back)
+        : (unanswered(way, back) ?? acknowledged(way, back)));
     return { ...(reading ?? undecided(way)), figures: figuresOf(way) };
   });
-}
-
-/** Leaves out the packets that may be missing only because the receiver's capture ended or has a gap. */
-function knownTransits(sender: End, { captures, transits }: CapturePair, timeout: Span): Transit[] {
-  const receiver = captures[otherEnd(sender)];
-  const arrivedBytes = new Set(
-    transits[sender].flatMap(({ sent, arrived }) => (arrived && sent.bytes > 0 ? sent.sequence : [])),
-  );
-  const flows = ENDS.map((end) => packetFlowOf(sender, captures[end], timeout));
-  const received = sentBy(sender, receiver).filter(({ at }) => at >= timeout.from);
-  const hasGap = transits[sender].some(
-    ({ sent }) =>
-      sent.bytes > 1 &&
-      sent.at >= timeout.from &&
-      !arrivedBytes.has(sent.sequence) &&
-      flows.some(({ ackOf }) => ackOf(sent)) &&
-      !received.some((copy) => hasFirstByteOf(sent, copy)),
-  );
-  const answers = (capture: Capture): number =>
-    sentBy(otherEnd(sender), capture).filter(isIn(timeout)).length;
-  const isWhole = !hasGap && (answers(receiver) > 0 || answers(captures[sender]) <= 1);
-  const watched = { from: receiver.from, to: receiver.to - 2 * lengthOf(timeout) };
-  return transits[sender].filter(({ sent, arrived }) => arrived ?? (isWhole && isIn(watched)(sent)));
 }
 
 const missingOf = (transits: readonly Transit[]): Packet[] =>
@@ -221,16 +202,22 @@ function arrivedMeanwhile({ pair, transits, counted, span, timeout }: Way, back:
 }
 
 /** A slow link has needless retransmissions too, but new data or late ACKs still come over it. */
-function unanswered({ flow: { stall, hasLateAck }, timeout }: Way, back: Way): Reading | undefined {
+function unanswered({ flow: { stall, hasLateAck }, timeout, capture }: Way, back: Way): Reading | undefined {
   if (!stall || stall.retransmissions.length < 2 || hasLateAck || back.flow.hasLateAck) return undefined;
   const meanwhile = isIn({ from: stall.from + JITTER_MS, to: Math.min(stall.to - JITTER_MS, timeout.to) });
   if (
     back.flow.newData.some((packet) => meanwhile(packet) && meanwhile(back.flow.ackOf(packet) ?? { at: NaN }))
   )
     return undefined;
+  // Packets that are held get no ACK, not even one for older data.
+  const acks = back.flow.packets.filter((packet) => packet.bytes === 0 && !packet.ends && meanwhile(packet));
+  const isHeard = stall.retransmissions.some(({ at }) => acks.some(isIn({ from: at, to: at + JITTER_MS })));
+  // The end of the connection may be in a hole of the capture.
+  const unansweredMs = Math.min(stall.to, capture.packets.at(-1)?.at ?? stall.from) - stall.from;
   return {
     outcome: 'unknown',
     sign: 'unanswered',
+    mayBeLate: !isHeard && unansweredMs < certainLossMs(timeout),
     text: t('{0} TCP retransmissions, unanswered', stall.retransmissions.length),
     at: stall.retransmissions[0],
   };

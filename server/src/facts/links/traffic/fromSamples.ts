@@ -9,8 +9,10 @@ import { SECOND_MS } from '../../../protocol/units.ts';
 import {
   type ByEnd,
   byEnd,
+  certainLossMs,
   ENDS,
   figure,
+  isBroken,
   type LastTimeout,
   maxBy,
   type Measurement,
@@ -32,6 +34,7 @@ import {
   longestRun,
   MIN_LOSSY_SECONDS,
   riseOf,
+  type Run,
   type SocketFlow,
   socketFlowOf,
   timerOf,
@@ -60,13 +63,14 @@ export function measureSamples(
   if (!ENDS.some((end) => ends[end].socket.some(isIn(timeout)))) return undefined;
   const flows = byEnd((end) => socketFlowOf(ends[end].socket, timeout));
   const ways = byEnd((end, other): Way => ({ sender: flows[end], receiver: flows[other], timeout }));
-  const faults = byEnd((end) => unread(ways[end]) ?? late(ways[end]) ?? lost(ways[end]));
+  const faults = byEnd(
+    (end) => unread(ways[end]) ?? late(ways[end]) ?? missingData(ways[end]) ?? missingAcks(ways[end]),
+  );
   return byEnd((end, other) => {
     const way = ways[end];
-    const isBackBroken = faults[other]?.outcome === 'lost' || faults[other]?.outcome === 'late';
     const reading =
       faults[end] ??
-      (isBackBroken
+      (isBroken(faults[other])
         ? arrivedMeanwhile(way)
         : (unanswered(way) ?? acknowledged(way, timeout.waiter === other)));
     return {
@@ -94,43 +98,64 @@ function unread({ sender, receiver: { backlog, samples }, timeout }: Way): Readi
 const rttText = ({ slowest }: SocketFlow): string =>
   t('Rtt rose to {0} ms', Math.round(valueOf(slowest, 'Rtt')));
 
+/** Whether a socket has samples at both ends of the timeout. */
+const spansTimeout = ({ samples }: SocketFlow, { from, to }: Span): boolean =>
+  [from, to].every((end) => samples.some(({ at }) => Math.abs(at - end) <= 1.5 * SECOND_MS));
+
 /** Late or lost ACKs raise Rtt too, so the other direction must have worked. */
 function late(way: Way): Reading | undefined {
-  const { sender } = way;
+  const { sender, receiver, timeout } = way;
+  // Over a part of the timeout, a slow direction can count as many segments as a sound one.
+  if (!spansTimeout(sender, timeout) || !spansTimeout(receiver, timeout)) return undefined;
   return sender.slowest && arrivedMeanwhile(reversed(way)) && !arrivedMeanwhile(way) && !lacksAck(way)
     ? { outcome: 'late', text: rttText(sender), at: sender.slowest.fields.Rtt }
     : undefined;
 }
 
-/** Whether a run is clearly longer than the timeout. Until then, a missing packet may only be late. */
+/** Whether a run is clearly longer than the timeout. A shorter one may come from a clock that is off. */
 const outlasts = (run: Span | undefined, timeout: Span): boolean =>
   run !== undefined && lengthOf(run) >= lengthOf(timeout) + SECOND_MS;
 
-/** Whether the receiver stood still during the sender's stall, at the acknowledged byte or `isBeyond` it. */
-function receiverStood({ sender: { stall }, receiver, timeout }: Way, isBeyond: boolean): boolean {
+/** Finds when the receiver got no data during the sender's stall, at the acknowledged byte or `isBeyond` it. */
+function idleRunOf({ sender: { stall }, receiver, timeout }: Way, isBeyond: boolean): Run | undefined {
   const acked = valueOf(stall?.samples[0], 'BytesAcked');
-  if (!stall || acked === 0 || riseOf(stall.samples, 'BytesAcked', stall) !== 0) return false;
+  if (!stall || acked === 0 || riseOf(stall.samples, 'BytesAcked', stall) !== 0) return undefined;
   // A stall that began after the close is not the one that caused it.
-  if (/FIN|CLOS|LAST/.test(stall.samples[0]?.fields.State?.text ?? '')) return false;
+  if (/FIN|CLOS|LAST/.test(stall.samples[0]?.fields.State?.text ?? '')) return undefined;
   const stands = (previous: Sample, next: Sample): boolean =>
     isSame('BytesReceived', previous, next) &&
     valueOf(next, 'BytesReceived') > acked + FLAG_BYTES === isBeyond;
   const span = { from: stall.from + SECOND_MS, to: stall.to };
   const run = longestRun(receiver.samples, span, significantMs(timeout), stands);
-  if (!run || run.to < Math.min(stall.to, timeout.to) - SECOND_MS) return false;
-  // Later packets do not overtake one that only waits in a queue.
-  const isOvertaken =
-    lengthOf(run) >= lengthOf(stall) - SECOND_MS &&
-    riseOf(run.samples, 'SegsIn', run) >= 2 &&
-    lengthOf(stall) >= lengthOf(timeout) - SECOND_MS;
-  return isBeyond || isOvertaken || (outlasts(run, timeout) && outlasts(stall, timeout));
+  return run && run.to >= Math.min(stall.to, timeout.to) - SECOND_MS ? run : undefined;
 }
 
-/** Whether the data for whose ACK the sender waits has not arrived. */
-const lacksData = (way: Way): boolean => receiverStood(way, false);
+/** Decides whether the data for whose ACK the sender waits was lost, or only did not arrive in time. */
+function fateOfData(way: Way): 'lost' | 'missing' | undefined {
+  const { sender, timeout } = way;
+  const { stall } = sender;
+  const idle = idleRunOf(way, false);
+  if (!stall || !idle) return undefined;
+  // Later packets do not overtake one that only waits in a queue.
+  const isOvertaken =
+    lengthOf(idle) >= lengthOf(stall) - SECOND_MS &&
+    riseOf(idle.samples, 'SegsIn', { ...idle, from: stall.from }) >= 2 &&
+    lengthOf(stall) >= lengthOf(timeout) - SECOND_MS;
+  if (isOvertaken) return 'lost';
+  if (!outlasts(idle, timeout) || !outlasts(stall, timeout)) return undefined;
+  return idle.to - Math.max(idle.from, stall.from) >= certainLossMs(timeout) ? 'lost' : 'missing';
+}
 
-/** Whether it has, so that the fault is in the other direction. */
-const lacksAck = (way: Way): boolean => receiverStood(way, true) && !lacksData(way);
+const lacksData = (way: Way): boolean => fateOfData(way) !== undefined;
+
+/** Whether that data has arrived, so that the fault is in the other direction. */
+const lacksAck = (way: Way): boolean => idleRunOf(way, true) !== undefined && !lacksData(way);
+
+/** Shortens a stall that lingers. The link may be back long before the next retransmission. */
+const nearTimeout = ({ from, to }: Span, timeout: Span): Span => ({
+  from,
+  to: Math.min(to, timeout.to + lengthOf(timeout)),
+});
 
 /** Counts the segments that each end counted while the connection stalled. */
 function segmentsOf({ sender, receiver, timeout }: Way): {
@@ -140,7 +165,7 @@ function segmentsOf({ sender, receiver, timeout }: Way): {
 } {
   const stalls = [sender.stall ?? [], receiver.stall ?? []].flat();
   const ends = [sender, receiver].map(({ samples }) => samples.at(-1)?.at ?? -Infinity);
-  const stalled = maxBy(stalls, lengthOf) ?? timeout;
+  const stalled = nearTimeout(maxBy(stalls, lengthOf) ?? timeout, timeout);
   // The hosts sample at different moments, so the first second may still have earlier traffic.
   const span = { from: stalled.from + SECOND_MS / 2, to: Math.min(stalled.to, ...ends) + SECOND_MS / 2 };
   return {
@@ -150,37 +175,40 @@ function segmentsOf({ sender, receiver, timeout }: Way): {
   };
 }
 
-function lost(way: Way): Reading | undefined {
-  const { sender, receiver } = way;
-  if (sender.slowest) return undefined;
-  if (sender.keepsTrying && lacksData(way))
-    return sender.retransmissions > 1
-      ? {
-          outcome: 'lost',
-          text: t('not received after {0} TCP retransmissions', sender.retransmissions),
-          at: sender.retries[0]?.fields.RetransTotal,
-        }
-      : {
-          outcome: 'lost',
-          text: t('the data in SendQ was not received'),
-          at: sender.stall?.samples[0]?.fields.SendQ,
-        };
+const LOST = { outcome: 'lost' } as const;
+const MISSING = { outcome: 'unknown', sign: 'missing', mayBeLate: true } as const;
+
+function missingData(way: Way): Reading | undefined {
+  const { slowest, keepsTrying, retransmissions, retries, stall } = way.sender;
+  const fate = fateOfData(way);
+  if (slowest || !keepsTrying || !fate) return undefined;
+  const result = fate === 'lost' ? LOST : MISSING;
+  if (retransmissions < 2)
+    return { ...result, text: t('the data in SendQ was not received'), at: stall?.samples[0]?.fields.SendQ };
+  return {
+    ...result,
+    text: t('not received after {0} TCP retransmissions', retransmissions),
+    at: retries[0]?.fields.RetransTotal,
+  };
+}
+
+/** A sender without data of its own still sends ACKs, for which the receiver waits. */
+function missingAcks(way: Way): Reading | undefined {
+  const { sender, receiver, timeout } = way;
+  const { stall } = receiver;
+  if (sender.slowest || receiver.slowest) return undefined;
+  if (!stall || !receiver.keepsTrying || !outlasts(stall, timeout)) return undefined;
   const { sent, arrived, last } = segmentsOf(way);
-  const isDeaf = receiver.stall && riseOf(receiver.samples, 'SegsIn', receiver.stall) === 0;
+  const isDeaf = riseOf(receiver.samples, 'SegsIn', nearTimeout(stall, timeout)) === 0;
   const isBlocked = lacksAck(reversed(way))
-    ? arrived <= sent / 2
+    ? sent > 0 && arrived <= sent / 2
     : lacksData(reversed(way)) && isDeaf && arrived === 0 && sent >= 2;
-  return receiver.keepsTrying &&
-    outlasts(receiver.stall, way.timeout) &&
-    sent > 0 &&
-    !receiver.slowest &&
-    isBlocked
-    ? {
-        outcome: 'lost',
-        text: arrived === 0 ? t('no packet arrived') : t('at most half of the packets arrived'),
-        at: last?.fields.SegsIn,
-      }
-    : undefined;
+  if (!isBlocked) return undefined;
+  return {
+    ...(lengthOf(stall) >= certainLossMs(timeout) ? LOST : MISSING),
+    text: arrived === 0 ? t('no packet arrived') : t('at most half of the packets arrived'),
+    at: last?.fields.SegsIn,
+  };
 }
 
 function arrivedMeanwhile(way: Way): Reading | undefined {
@@ -214,6 +242,7 @@ function unanswered({ sender, receiver, timeout }: Way): Reading | undefined {
   return {
     outcome: 'unknown',
     sign: 'unanswered',
+    mayBeLate: !rises('BytesAcked') && lengthOf(stall) < certainLossMs(timeout),
     text: rises('BytesAcked')
       ? t('{0} TCP retransmissions', retransmissions)
       : t('{0} TCP retransmissions, unanswered', retransmissions),
@@ -241,6 +270,8 @@ function acknowledged({ sender, receiver, timeout }: Way, isReading: boolean): R
     received &&
     received.at >= timeout.to - 2 * SECOND_MS &&
     receiver.samples.every((sample) => sample.at < end.from || valueOf(sample, 'RecvQ') <= FLAG_BYTES);
+  // A learner also gets its ACKs while the leader's large packets are lost.
+  if (!sent && isReading && timeout.waiter === 'learner') return undefined;
   const text = t('acknowledged in time');
   if (isReading || isRead)
     return { outcome: 'delivered', text, at: received?.fields.RecvQ ?? sent?.fields.SendQ };
@@ -280,7 +311,7 @@ function change(
 }
 
 const socketFigures = ({ sender, receiver, timeout }: Way): TrafficFigure[] => [
-  ...(['SendQ', 'RetransTotal', 'Rtt', 'Lastack', 'SegsOut'] as const).flatMap((field) =>
+  ...(['SendQ', 'RetransTotal', 'Rtt', 'Lastack', 'SegsOut', 'Mss'] as const).flatMap((field) =>
     change(sender.samples, field, 'sender', timeout),
   ),
   ...change(sender.samples, 'Retrans', 'sender', timeout, timerOf(lastOf(sender.samples, timeout))),

@@ -1,8 +1,11 @@
 import { endpointsIn, formatEndpoint } from '../../../log/endpoint.ts';
+import { type Interval, shift, type Span } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { isQuorumPort, portOf, quorumPorts } from '../../../log/ports.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
+import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.ts';
 import { type Cluster, type Server, timeoutAt, troublesBetween } from '../../cluster.ts';
+import { failedWith } from '../../messages/stackTrace.ts';
 import type { TroubleMessage } from '../../messages/troubleMessage.ts';
 import { peerReportOf, type ServerOutage } from '../../outages/outages.ts';
 import { linesOf } from '../dropouts.ts';
@@ -16,6 +19,8 @@ export interface LostLink {
   /** The first line about the loss. */
   readonly trouble: TroubleMessage;
   readonly timeout: LastTimeout;
+  /** The time for which an end waited in vain. That is later than `timeout` if the other end got a reset. */
+  readonly wait: Span | undefined;
   /** One of its sockets has one of these ports. */
   readonly ports: readonly number[];
   /** Returns the end that `local` is, if the two sockets may be those of this connection. */
@@ -26,14 +31,51 @@ export interface LostLink {
 export function lostLinkOf(outage: ServerOutage, cluster: Cluster): LostLink | undefined {
   const { server, lostRole } = outage;
   const lines = linesAbout(outage, cluster);
-  const isOfLeader = ({ trouble }: LossLine): boolean => trouble.category.startsWith('learner-');
   const followed = cluster.followedLeaders.get(lostRole)?.leader;
   const peer =
     lines.find(({ writer }) => writer !== server)?.writer ??
     leaderLinkOf(outage, cluster).leader ??
     cluster.members.find(({ myid }) => followed !== undefined && myid === followed);
+  return peer && linkFrom(lines, server, peer, cluster);
+}
+
+/** Identifies the connection on which a leader timed out waiting for a learner, during a span. */
+export function timedOutLinkIn(span: Interval, learner: Server, cluster: Cluster): LostLink | undefined {
+  for (const writer of cluster.servers) {
+    const trouble = troublesBetween(writer, span).find(
+      ({ category, learnerId }) => category === 'learner-silence' && learnerId === (learner.myid ?? NaN),
+    );
+    if (trouble) return linkFrom([{ writer, trouble }], learner, writer, cluster);
+  }
+  return undefined;
+}
+
+/** Finds the leader's line about a reset, after which the learner went on waiting until its timeout. */
+export function earlierResetOf(outage: ServerOutage, cluster: Cluster): TroubleMessage | undefined {
+  const { server, lostRole } = outage;
+  const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
+  if (!leader || leaderTimeout || lost?.category !== 'leader-silence') return undefined;
+  const timeoutMs = timeoutAt(server, lost.at);
+  // A later reset may be the learner's own, on a clock that is off.
+  const span = { from: shift(lost.at, -timeoutMs - server.pingMs), to: shift(lost.at, -timeoutMs / 2) };
+  return troublesBetween(leader, span).find(
+    (trouble) =>
+      trouble.learnerId === (server.myid ?? NaN) &&
+      trouble.at > (lostRole.servingFrom ?? lostRole.from) &&
+      !trouble.replacedAt &&
+      failedWith(trouble, NETWORK_FAILURES.reset),
+  );
+}
+
+function linkFrom(
+  lines: readonly LossLine[],
+  server: Server,
+  peer: Server,
+  cluster: Cluster,
+): LostLink | undefined {
+  const isOfLeader = ({ trouble }: LossLine): boolean => trouble.category.startsWith('learner-');
   const first = maxBy(lines, (line) => Number(isTimeout(line.trouble)) * server.pingMs - line.trouble.at);
-  if (!first || !peer || peer === server) return undefined;
+  if (!first || peer === server) return undefined;
   const { trouble, writer } = first;
   const [leader, learner] = isOfLeader(first) === (writer === server) ? [server, peer] : [peer, server];
   const { fields, address } = lines.find(isOfLeader)?.trouble ?? {};
@@ -48,19 +90,25 @@ export function lostLinkOf(outage: ServerOutage, cluster: Cluster): LostLink | u
         idAt(from) === learner.myid &&
         (idAt(to) ?? leader.myid) === leader.myid
       : from === socket && (ports.length === 0 || isQuorumPort(portOf(to), ports));
+  const timedOut = [first, ...lines].find((line) => isTimeout(line.trouble));
   return {
     servers: { leader, learner },
     trouble,
     timeout: {
-      from: trouble.at - timeoutAt(writer, trouble.at),
-      to: trouble.at,
+      ...timeoutBefore(first),
       waiter: !isTimeout(trouble) ? undefined : writer === leader ? 'leader' : 'learner',
     },
+    wait: timedOut && timeoutBefore(timedOut),
     ports: socket === undefined ? quorumPorts(ports) : [portOf(socket)],
     endAt: (local, other) =>
       connects(local, other) ? 'learner' : connects(other, local) ? 'leader' : undefined,
   };
 }
+
+const timeoutBefore = ({ writer, trouble: { at } }: LossLine): Span => ({
+  from: at - timeoutAt(writer, at),
+  to: at,
+});
 
 const isTimeout = ({ category }: TroubleMessage): boolean => category.endsWith('-silence');
 
@@ -81,8 +129,9 @@ function linesAbout(outage: ServerOutage, cluster: Cluster): LossLine[] {
     troublesBetween(leader, { from: lostRole.servingFrom ?? lostRole.from, to: lost.at }).findLast(
       (trouble) => isTimeout(trouble) && !trouble.replacedAt && trouble.learnerId === (server.myid ?? NaN),
     );
+  const leaderLine = leaderTimeout ?? earlierResetOf(outage, cluster) ?? leaderError ?? dropped;
   return [
-    ...(lostRole.role === 'leading' ? [] : [lost, leaderTimeout ?? leaderError ?? dropped]),
+    ...(lostRole.role === 'leading' ? [] : [lost, leaderLine]),
     report && { ...report.location, at: report.loggedAt },
     ...(dropout ? linesOf(dropout) : []),
   ].flatMap((line) =>

@@ -43,6 +43,13 @@ function copiesOf(sent: readonly Packet[], packets: readonly Packet[]): (packet:
   return (packet) => copies.get(keyOf(packet)) ?? [];
 }
 
+/** Returns a test for an arrival that starts like a sent packet, but has an IP id that the sender's capture lacks. */
+export function unrecordedCopyTest(sent: readonly Packet[]): (arrival: Packet) => boolean {
+  const ids = new Set(sent.map(({ ipId }) => ipId));
+  const starts = new Set(sent.map(({ sequence }) => sequence));
+  return ({ ipId, sequence }) => ipId !== 0 && starts.has(sequence) && !ids.has(ipId);
+}
+
 /** More copies than this are duplicate ACKs, which are not told apart. */
 const MAX_COPIES = 64;
 
@@ -60,16 +67,18 @@ function match(
     })
     .sort((a, b) => a - b);
   const [fastestMs = NaN] = times;
+  const isUnrecorded = unrecordedCopyTest(sent);
   const transits = sent.flatMap((packet) => {
     const [departures, arrivals] = [departuresOf(packet), arrivalsOf(packet)];
     if (departures.length + arrivals.length > 2 * MAX_COPIES) return [];
     // Without an IP id, copies arrive in order. If some are missing, the shortest delay is assumed.
-    const departureOf = ({ ipId, at, sequence }: Packet, index: number): Packet | undefined => {
+    const departureOf = (arrival: Packet, index: number): Packet | undefined => {
+      const { ipId, at, sequence } = arrival;
       const same = departures.find((copy) => ipId !== 0 && copy.ipId === ipId);
       if (same) return same;
       const latest = departures.findLast((copy) => copy.at + fastestMs <= at + JITTER_MS);
       // The copy that arrived may be missing from the sender's capture.
-      if (at - fastestMs > sentUntil || (ipId !== 0 && sequence === packet.sequence))
+      if (at - fastestMs > sentUntil || isUnrecorded(arrival) || (ipId !== 0 && sequence === packet.sequence))
         return latest && at - fastestMs - latest.at < JITTER_MS ? latest : undefined;
       return arrivals.length === departures.length ? departures[index] : latest;
     };

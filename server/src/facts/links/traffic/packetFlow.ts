@@ -20,6 +20,8 @@ export interface PacketFlow {
   readonly ackOf: (packet: Packet) => Packet | undefined;
   /** The longest stall in the timeout. */
   readonly stall: PacketStall | undefined;
+  /** Whether the capture skips some bytes. */
+  readonly hasHole: boolean;
   /** Whether all data was sent in order and acknowledged in time. */
   readonly isSmooth: boolean;
   /** Whether an ACK or RST came long after the last packet that it can answer, which loss does not explain. */
@@ -86,6 +88,7 @@ export function packetFlowOf(sender: End, capture: Capture, timeout: Span): Pack
         (copy) => copy.at > longest.from && copy.at <= timeout.to && hasFirstByteOf(longest.first, copy),
       ),
     },
+    hasHole,
     isSmooth:
       waits.length === 0 &&
       !hasHole &&

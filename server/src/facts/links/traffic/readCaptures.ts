@@ -1,6 +1,7 @@
 import { t } from '@vscode/l10n';
 import type { WirePacket } from '../../../log/connection.ts';
 import { instant, lengthOf, type Span, stamp } from '../../../log/instant.ts';
+import { parseBundleUri } from '../../../protocol/documentUris.ts';
 import type { DatedLog } from '../../../workspace/clocks/datedLogs.ts';
 import type { Omissions } from '../../omissions.ts';
 import type { End } from './direction.ts';
@@ -30,14 +31,13 @@ const MAX_PACKETS = 20_000;
 /** Reads a lost connection from captures, and joins the rotated files of each host. */
 export async function readCaptures(
   files: readonly Recording[],
-  link: LostLink,
+  link: Pick<LostLink, 'timeout' | 'endAt'>,
   omissions: Omissions,
 ): Promise<Capture[]> {
   const parts: (Capture & { readonly origin: string })[] = [];
   for (const file of files) {
     const part = await readCapture(file, link, omissions).catch(omissions.onUnreadable(file.log));
-    if (part)
-      parts.push({ ...part, origin: file.host ?? file.log.uri.slice(0, file.log.uri.lastIndexOf('/')) });
+    if (part) parts.push({ ...part, origin: file.host ?? folderOf(file.log.uri) });
   }
   const socket = lostSocketOf(
     parts.flatMap(({ packets }) => packets),
@@ -54,9 +54,18 @@ export async function readCaptures(
   return joined.filter(({ packets }) => packets.length > 0);
 }
 
+/** Returns the folder of a capture. One that tcpdump compressed lies beside the current one. */
+function folderOf(uri: string): string {
+  const file = parseBundleUri(uri);
+  const path = file ? [file.file, ...file.inside] : [uri];
+  if (/\.pcap\w*\.\w+$/.test(path.at(-2) ?? '')) path.pop();
+  const joined = path.join('/');
+  return joined.slice(0, joined.lastIndexOf('/'));
+}
+
 async function readCapture(
   { log, clock, host }: Recording,
-  link: LostLink,
+  link: Pick<LostLink, 'timeout' | 'endAt'>,
   omissions: Omissions,
 ): Promise<Capture | undefined> {
   const { timeout } = link;

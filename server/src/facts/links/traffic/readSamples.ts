@@ -29,6 +29,7 @@ const SOCKET_FIELDS = [
   'Lastack',
   'Timer',
   'Retrans',
+  'Mss',
 ] as const;
 export const DROP_FIELDS = [
   'RxErrors',
@@ -61,14 +62,24 @@ export const valueOf = (sample: Sample | undefined, field: Field): number =>
 const MAX_PRINTED_BLOCKS = 1_500;
 const MAX_EXPORTED_BLOCKS = 30_000;
 
-/** Reads both ends of a lost connection from tcpmon's data files and exports. */
-export async function readSamples(
+/** The sockets to read, and the time for which they matter. */
+type Sockets = Pick<LostLink, 'ports' | 'endAt' | 'timeout'>;
+
+/** A sample with the recording that has it. Only that of a socket has an `end`. */
+interface RecordedSample extends Sample {
+  readonly end: End | undefined;
+  readonly origin: string;
+  readonly peer: string | undefined;
+}
+
+/** Reads some sockets and their hosts from tcpmon's data files and exports, in time order. */
+export async function readSockets(
   logs: readonly DatedLog[],
-  link: LostLink,
+  link: Sockets,
   span: Span,
   omissions: Omissions,
-): Promise<ByEnd<EndSamples>> {
-  const samples = new Map<string, Sample & { readonly end: End | undefined; readonly origin: string }>();
+): Promise<RecordedSample[]> {
+  const samples = new Map<string, RecordedSample>();
   for (const dated of await withDataFilesAround(logs, span)) {
     const { log, clock, node } = dated;
     const recording = recordingOf(log);
@@ -77,8 +88,8 @@ export async function readSamples(
       const end = peer === undefined ? undefined : link.endAt(subject, peer);
       if (at < span.from || at > span.to || (peer !== undefined && !end)) return;
       const socket = (end === 'leader' ? peer : undefined) ?? subject;
-      const key = `${end ?? origin} ${socket} ${stamp}`;
-      const sample = samples.get(key) ?? { at, socket, end, origin, fields: {} };
+      const key = `${end ?? origin} ${subject} ${peer} ${stamp}`;
+      const sample = samples.get(key) ?? { at, socket, end, origin, peer, fields: {} };
       for (const { name, value } of values)
         Object.assign(sample.fields, { [name]: { text: value, uri: log.uri, line } });
       samples.set(key, sample);
@@ -90,7 +101,17 @@ export async function readSamples(
         link.timeout,
       );
   }
-  const all = [...samples.values()].sort((a, b) => a.at - b.at);
+  return [...samples.values()].sort((a, b) => a.at - b.at);
+}
+
+/** Reads both ends of a lost connection. */
+export async function readSamples(
+  logs: readonly DatedLog[],
+  link: LostLink,
+  span: Span,
+  omissions: Omissions,
+): Promise<ByEnd<EndSamples>> {
+  const all = await readSockets(logs, link, span, omissions);
   const lostSocket = lostSocketOf(
     all.filter(({ end }) => end),
     link.timeout,
@@ -107,7 +128,7 @@ export async function readSamples(
 /** Visits the wanted lines of a file, and returns why some are missing. Rejects with an I/O error. */
 async function eachSample(
   { log, clock }: DatedLog,
-  { ports, timeout }: LostLink,
+  { ports, timeout }: Sockets,
   span: Span,
   visit: (sample: FieldSample, line: number) => void,
 ): Promise<string | undefined> {

@@ -9,7 +9,18 @@ import { asEvidence, type Evidence } from '../../evidence.ts';
 import { serverName } from '../../names.ts';
 import type { ServerOutage } from '../../outages/outages.ts';
 import { capturesOf } from '../usableCaptures.ts';
-import { type ByEnd, byEnd, ENDS, isFault, type Measurement, otherEnd, type Reading } from './direction.ts';
+import {
+  type ByEnd,
+  byEnd,
+  certainLossMs,
+  ENDS,
+  isBroken,
+  isFault,
+  lacksPackets,
+  type Measurement,
+  otherEnd,
+  type Reading,
+} from './direction.ts';
 import { measureCaptures } from './fromCaptures.ts';
 import { measureSamples } from './fromSamples.ts';
 import { type LostLink, lostLinkOf } from './lostLink.ts';
@@ -43,7 +54,12 @@ const resultsOf = cached((_cluster: Cluster) => new Map<LostLink['trouble'], Pro
 /** Measures the connection with whose loss an outage began. Undefined without tcpmon data or captures. */
 export async function trafficOf(outage: ServerOutage, cluster: Cluster): Promise<LinkTraffic | undefined> {
   const link = tcpDataOf(cluster).length > 0 && !outage.stall ? lostLinkOf(outage, cluster) : undefined;
-  if (!link) return undefined;
+  return link && trafficOn(link, cluster);
+}
+
+/** Measures a lost connection, once. Undefined without tcpmon data or captures. */
+export async function trafficOn(link: LostLink, cluster: Cluster): Promise<LinkTraffic | undefined> {
+  if (tcpDataOf(cluster).length === 0) return undefined;
   const results = resultsOf(cluster);
   if (!results.has(link.trouble)) results.set(link.trouble, measure(link, cluster));
   return results.get(link.trouble);
@@ -87,7 +103,8 @@ async function sampled(
 ): Promise<ByEnd<Measurement> | undefined> {
   const { timeout } = link;
   const logs = recordings.filter(({ log }) => log.dialect.connections?.fields);
-  const span = { from: timeout.from - 5 * SECOND_MS, to: timeout.to + lengthOf(timeout) };
+  const reachMs = Math.max(2 * lengthOf(timeout), certainLossMs(timeout) + 3 * SECOND_MS);
+  const span = { from: timeout.from - 5 * SECOND_MS, to: timeout.from + reachMs };
   const near = await readSamples(logs, link, span, omissions);
   const beganEarlier = ENDS.some(
     (end) => (socketFlowOf(near[end].socket, timeout).stall?.from ?? Infinity) < span.from + 2 * SECOND_MS,
@@ -102,8 +119,19 @@ async function sampled(
 }
 
 /** Orders readings: a fault of the network, one of the process, a sign of either, and then the rest. */
-export const rankOf = ({ outcome, sign }: Reading): number =>
-  outcome === 'unread' ? 1 : isFault({ outcome }) ? 0 : sign ? 2 : outcome === 'delivered' ? 3 : 4;
+export function rankOf(reading: Reading): number {
+  const { outcome, sign } = reading;
+  if (isBroken(reading) || outcome === 'reset') return reading.mayBeLate ? 0.5 : 0;
+  if (outcome === 'unread') return 1;
+  if (sign) return reading.mayBeLate ? 2.5 : 2;
+  return outcome === 'delivered' ? 3 : 4;
+}
+
+/** Settles the doubt about missing packets, on a connection that is known to have lost some. */
+function asLoss(reading: Measurement): Measurement {
+  const { sign, text, at, figures } = reading;
+  return sign === 'missing' ? { outcome: 'lost', text, at, figures } : reading;
+}
 
 /** Joins the two kinds of data. Captures know more about the wire, and tcpmon about what happens inside a host. */
 export function combine(
@@ -112,8 +140,10 @@ export function combine(
 ): ByEnd<Measurement> | undefined {
   if (!packets || !samples) return packets ?? samples;
   const isExplained = ENDS.some((end) => rankOf(packets[end]) === 0);
+  const hasLoss = ENDS.some((end) => lacksPackets(packets[end]) && !packets[end].mayBeLate);
   return byEnd((end) => {
-    const [wire, socket] = [packets[end], samples[end]];
+    const wire = packets[end];
+    const socket = hasLoss ? asLoss(samples[end]) : samples[end];
     const isSocketBetter =
       wire.outcome === 'unknown'
         ? socket.outcome !== 'unknown' || rankOf(socket) < rankOf(wire)
@@ -143,8 +173,10 @@ const OUTCOME_WORDS: Readonly<Record<TrafficOutcome, (figures: string) => string
   unknown: (figures) => figures || t('the data does not show what happened'),
 };
 
-export const directionText = ({ from, to, outcome, text }: Direction): string =>
-  t('{0}: {1}', `${serverName(from)} → ${serverName(to)}`, OUTCOME_WORDS[outcome](text));
+export function directionText({ from, to, outcome, sign, text }: Direction): string {
+  const words = sign === 'missing' ? t('lost or delayed, {0}', text) : OUTCOME_WORDS[outcome](text);
+  return t('{0}: {1}', `${serverName(from)} → ${serverName(to)}`, words);
+}
 
 export const directionEvidence = (direction: Direction): Evidence | undefined =>
   asEvidence(direction.at, directionText(direction));

@@ -1,0 +1,58 @@
+// The steps that rules about a broken link share.
+import { t } from '@vscode/l10n';
+import { pingLargePackets } from '../../../advice/inspect.ts';
+import { restartToReconnect } from '../../../advice/reconnect.ts';
+import { type AdviceStep, flatSteps, type Steps } from '../../../advice/step.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
+import { type Direction, trafficOf } from '../../../facts/links/traffic/traffic.ts';
+import { lastUnansweredVote } from '../../../facts/links/votes.ts';
+import { serverName } from '../../../facts/names.ts';
+import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import type { Finding } from '../../rule.ts';
+
+export const figureOf = (way: Direction | undefined, name: string): number | undefined =>
+  way?.figures.find((figure) => figure.name === name)?.value;
+
+/** Builds a ping of the size that was lost, or else of the sender's largest packets, if either was measured. */
+export async function pingMeasuredSize(
+  from: Server,
+  to: Server,
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<Steps> {
+  const way = (await trafficOf(outage, cluster))?.directions.find((direction) => direction.from === from);
+  const bytes = figureOf(way, way?.sign === 'only-large' ? 'smallestLostBytes' : 'Mss');
+  return pingLargePackets(from, to, cluster, bytes);
+}
+
+/** Builds the step for packets that waited, although no other traffic is known to have filled the link. */
+export const checkWhatHoldsPackets = ({ from, to }: Direction): AdviceStep => ({
+  text: t(
+    'Check what can hold packets between {0} and {1}: traffic shaping, a full link or switch, pause frames, or network interrupts that get no CPU time.',
+    serverName(from),
+    serverName(to),
+  ),
+  command: 'tc -s qdisc',
+  servers: [from, to],
+});
+
+/**
+ * Adds the way back in for a server that still gets no answer to its votes. ZooKeeper keeps an election connection
+ * until TCP gives it up, which takes about 15 minutes.
+ */
+export async function withWayBack(
+  finding: Finding,
+  { server, isOpen }: ServerOutage,
+  peer: Server,
+): Promise<Finding> {
+  const election = server.periods.at(-1);
+  if (!isOpen || election?.role !== 'looking') return finding;
+  if (!(await lastUnansweredVote(server, peer, election))) return finding;
+  return {
+    ...finding,
+    fix: (deployment, servers) => [
+      flatSteps(finding.fix(deployment, servers)).filter(({ isServingCheck }) => !isServingCheck),
+      restartToReconnect(deployment, server),
+    ],
+  };
+}
