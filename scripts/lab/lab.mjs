@@ -125,6 +125,7 @@ const missing = findMissing(scripts, {
   maven: needsKafka || Boolean(values.zookeeper),
   jdk: needsKafka || needsKdc || needsJdk,
   kdc: needsKdc,
+  packets: runsFaults && names.some((name) => faultNamed(name).capturesPackets),
   ssh: values.collect,
 });
 if (missing.length > 0) exitWithUsageError(missing.join('\n'));

@@ -65,16 +65,17 @@ export function unshareFlags() {
 /**
  * Returns an error message for each requirement that is not met.
  * @param {string} scripts
- * @param {{ maven: boolean, jdk: boolean, kdc?: boolean, ssh?: boolean }} needs
+ * @param {{ maven: boolean, jdk: boolean, kdc?: boolean, packets?: boolean, ssh?: boolean }} needs
  * @returns {string[]}
  */
-export function findMissing(scripts, { maven, jdk, kdc, ssh }) {
+export function findMissing(scripts, { maven, jdk, kdc, packets, ssh }) {
   if (process.platform !== 'linux') return ['The lab needs Linux. Run it in a virtual machine.'];
   const isOnPath = (program) => PATH.split(delimiter).some((folder) => existsSync(join(folder, program)));
   const programs = {
     ...PROGRAMS,
     ...(maven && { mvn: 'maven' }),
     ...(jdk && { javac: 'default-jdk-headless' }),
+    ...(packets && { tcpdump: 'tcpdump', ping: 'iputils-ping' }),
     ...(ssh && { ssh: 'openssh-client', time: 'time', 'apt-get': 'apt' }),
     ...(kdc && { krb5kdc: 'krb5-kdc', 'kadmin.local': 'krb5-admin-server', ktutil: 'krb5-user' }),
   };

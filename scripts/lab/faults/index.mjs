@@ -6,6 +6,7 @@ import { dropoutFaults } from './dropouts.mjs';
 import { expiryFaults } from './expiries.mjs';
 import { generatedFaults } from './generated.mjs';
 import { kafkaFaults } from './kafka.mjs';
+import { largePacketFaults } from './largePackets.mjs';
 import { networkFaults } from './network.mjs';
 import { securedFaults } from './secured.mjs';
 import { startFaults } from './starts.mjs';
@@ -20,6 +21,7 @@ import { znodeFaults } from './znodes.mjs';
  * @property {number} [servers] the size of the ensemble: 3 by default, and 1 for a standalone server
  * @property {Omit<import('../kafka/judge.d.mts').Expected, 'cause'>} [kafka] adds Kafka, and says how to judge the answers
  * @property {'before 3.10' | 'from 3.10'} [releases] set if only those have this fault
+ * @property {true} [capturesPackets] set if it needs tcpdump and ping
  * @property {true} [isSecured] adds the hosts of a KDC and of an application
  * @property {true} [needsJdk] set if it compiles a client of its own
  * @property {(lab: Lab) => unknown} [prepare] runs before the servers first start
@@ -42,6 +44,7 @@ export const faults = [
   ...configurationFaults,
   ...generatedFaults,
   ...networkFaults,
+  ...largePacketFaults,
   ...dropoutFaults,
   ...expiryFaults,
   ...clientFaults,
