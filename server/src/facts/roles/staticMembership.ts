@@ -40,7 +40,9 @@ export async function findEmptyStart(server: Server, { from, to }: RolePeriod): 
     from: line.at,
     to: shift(span.to, FIRST_VOTE_MS),
   });
-  return vote && parseZxid(String(vote.fields['zxid']), 16) ? undefined : line;
+  // An observer proposes a negative zxid.
+  const zxid = BigInt.asIntN(64, parseZxid(String(vote?.fields['zxid']), 16) ?? 0n);
+  return zxid > 0n ? undefined : line;
 }
 
 const firstServedAt = ({ periods }: Server): number => periods.find(isServing)?.from ?? Infinity;
