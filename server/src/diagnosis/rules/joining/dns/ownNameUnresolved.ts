@@ -75,7 +75,7 @@ export const ownNameUnresolved: ExcerptRule = {
     const text = t('{0} {1}.', capitalised(serverName(server)), verbPhrase);
     const fix = fixFor(lastAddressIn(unresolved.last.text)?.name);
     return {
-      ...problemFields(unresolved, text),
+      ...problemFields(unresolved, t('DNS failure')),
       certainty: 'proven',
       label: t('DNS failure'),
       sentences: [text],
