@@ -57,7 +57,7 @@ function stallOf(role) {
   return {
     name: `expiry-${role}-stall`,
     title: `With 200 sessions, a ${role} gets SIGSTOP for ${STALL_SECONDS} s`,
-    cause: 'server-paused/session',
+    cause: 'frozen/process',
     needsJdk: true,
     prepare: liftConnectionLimit,
     async provoke({ ensemble }) {

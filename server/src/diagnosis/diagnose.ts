@@ -7,7 +7,6 @@ import { failuresIn, isInOwnLog, type ServerOutage } from '../facts/outages/outa
 import { earlierRuns, hasFailedToStart, hasLongLastRun, pendingStart } from '../facts/outages/runs.ts';
 import { isStuck } from '../facts/outages/stuck.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
-import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
 import { cachedAsync } from '../log/cached.ts';
 import { instant, type Interval, shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
@@ -213,10 +212,6 @@ export const diagnoseRestarts = (
   stops: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): Promise<Diagnosed<Finding>[]> => askRules(cluster, (rule) => rule.whyRestarted?.(stops, cluster));
-
-/** Finds out why many sessions expired at once. */
-export const diagnoseExpiries = async (burst: ExpiryBurst, cluster: Cluster): Promise<Diagnosed<Finding>> =>
-  (await askRules(cluster, (rule) => rule.whySessionsExpired?.(burst, cluster)))[0] as Diagnosed<Finding>;
 
 /** Finds out why a session was disrupted. */
 export async function diagnoseDisruption(

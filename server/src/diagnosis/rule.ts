@@ -3,7 +3,6 @@ import type { Cluster, Server, ServerPause } from '../facts/cluster.ts';
 import type { Evidence } from '../facts/evidence.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
-import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
 import type { Instant, Interval } from '../log/instant.ts';
 import type { CauseCategory, Certainty, IncidentCause, LineLocation } from '../protocol/incidents.ts';
 
@@ -68,8 +67,6 @@ export interface Rule extends RuleTraits {
   sharedCause?(outages: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<SharedFinding>;
   /** Which fault explains a series of restarts that would otherwise look planned? */
   whyRestarted?(stops: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<Finding>;
-  /** Why did many sessions expire although no server dropped out? */
-  whySessionsExpired?(burst: ExpiryBurst, cluster: Cluster): RuleResult<Finding>;
   /** Why was one session disrupted? */
   whyDisrupted?(disruption: Disruption, cluster: Cluster): RuleResult<SessionFinding>;
   /** What is wrong although no server lost its role? */

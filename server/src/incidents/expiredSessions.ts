@@ -1,21 +1,30 @@
 import { t } from '@vscode/l10n';
-import { diagnoseExpiries } from '../diagnosis/diagnose.ts';
-import type { Diagnosed, Finding } from '../diagnosis/rule.ts';
+import { type BurstDiagnosis, diagnoseBurst } from '../diagnosis/diagnoseBurst.ts';
 import type { Cluster } from '../facts/cluster.ts';
-
 import { messagesOf } from '../facts/messages/messages.ts';
 import { keepNewest } from '../facts/omissions.ts';
+import { evenSample } from '../facts/recurring/precursors.ts';
 import { resetBefore } from '../facts/sessions/aftermath.ts';
-import { type ExpiryBurst, expiryBursts } from '../facts/sessions/expiries.ts';
-import type { Interval } from '../log/instant.ts';
+import { type BurstOrigin, findBurstOrigin } from '../facts/sessions/burstOrigins.ts';
+import { clientsOf } from '../facts/sessions/clientLogs.ts';
+import { type Disruption, expiryOf } from '../facts/sessions/disruption.ts';
+import { expiredIdsIn, type ExpiryBurst, expiryBursts, sessionIdOf } from '../facts/sessions/expiries.ts';
+import { findDisruptions } from '../facts/sessions/findDisruptions.ts';
+import { type Interval, shift } from '../log/instant.ts';
+import { SAME_EVENT_MS } from '../log/tolerances.ts';
+import { mapConcurrently } from '../reading/promises.ts';
+import type { SessionCatalogue } from '../workspace/sessions/sessionCatalogue.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
 
 /** Many sessions that expired at once although no server dropped out. */
-export interface ExpiredSessions extends ExpiryBurst {
-  readonly cause: Diagnosed<Finding>;
-}
+export type ExpiredSessions = ExpiryBurst & BurstOrigin & BurstDiagnosis;
 
 /** Only this many of the latest bursts are analysed. */
 const MAX_BURSTS = 500;
+/** How many sessions of a burst are diagnosed. */
+const SAMPLE_SIZE = 6;
+/** Of all but this many of the latest bursts, only the first session is diagnosed. */
+const MAX_SAMPLED_BURSTS = 30;
 /** The uncertainty of the time at which a client was last heard from. */
 const LAST_HEARD_SLACK_MS = 2_000;
 
@@ -23,6 +32,7 @@ const LAST_HEARD_SLACK_MS = 2_000;
 export async function findExpiredSessions(
   cluster: Cluster,
   incidents: readonly Interval[],
+  snapshot: Snapshot,
 ): Promise<ExpiredSessions[]> {
   const unexplained = expiryBursts(cluster).filter(({ from, to, first }) => {
     // A session expires one timeout after its client was last heard from.
@@ -31,17 +41,43 @@ export async function findExpiredSessions(
       (incident) => lastHeard <= incident.to + LAST_HEARD_SLACK_MS && to >= incident.from,
     );
   });
-  const diagnosed: ExpiredSessions[] = [];
   const newest = keepNewest(unexplained, MAX_BURSTS, cluster, () =>
     t('Only the last {0} bursts of expired sessions are listed.', MAX_BURSTS),
   );
-  for (const burst of newest)
-    if (!(await wasRestored(burst, cluster)))
-      diagnosed.push({
-        ...burst,
-        cause: await diagnoseExpiries(burst, cluster),
-      });
-  return diagnosed;
+  const sampled: { burst: ExpiryBurst & BurstOrigin; sample: bigint[] }[] = [];
+  for (const [index, burst] of newest.entries()) {
+    if (await wasRestored(burst, cluster)) continue;
+    const isRecent = newest.length - index <= MAX_SAMPLED_BURSTS;
+    const ids = isRecent ? await allIdsOf(burst) : firstIdOf(burst);
+    const origin = await findBurstOrigin(burst, ids, cluster);
+    // An even sample has the last item, and the evidence should be about the first session.
+    const sample = evenSample(ids.toReversed(), SAMPLE_SIZE).reverse();
+    sampled.push({ burst: { ...burst, ...origin }, sample });
+  }
+  if (sampled.length === 0) return [];
+  const catalogue = await snapshot.sessions.about(sampled.flatMap(({ sample }) => sample));
+  return mapConcurrently(sampled, 1, async ({ burst, sample }) => {
+    const expiries = await mapConcurrently(sample, 1, (id) => findExpiries(id, catalogue, cluster));
+    return { ...burst, ...(await diagnoseBurst(burst, expiries.flat(), cluster)) };
+  });
+}
+
+const allIdsOf = ({ server, from, to }: ExpiryBurst): Promise<bigint[]> =>
+  expiredIdsIn(server, { from, to: shift(to, SAME_EVENT_MS) });
+
+const firstIdOf = ({ first }: ExpiryBurst): bigint[] => [sessionIdOf(first) ?? []].flat();
+
+/** Finds the disruption in which a session expired, with the lines of its client if there are any. */
+async function findExpiries(
+  id: bigint,
+  catalogue: SessionCatalogue,
+  cluster: Cluster,
+): Promise<Disruption[]> {
+  const [owner] = clientsOf(cluster).flatMap((client) =>
+    client.sessions.filter((session) => session.id === id).map((session) => ({ client, session })),
+  );
+  const records = { id, life: catalogue.life(id), creator: catalogue.creatorOf(id), ...owner };
+  return (await findDisruptions(records, cluster, [])).filter(expiryOf);
 }
 
 /** Whether the sessions of a burst were loaded at a start, and not used again. */

@@ -148,8 +148,10 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
       count,
       count - omitted.length,
     );
+    const { losses, ...analysed } = await analyse(selected, outages, cluster);
     return {
-      ...(await analyse(selected, outages, cluster)),
+      ...analysed,
+      expiryIncidents: await findExpiredSessions(cluster, losses, snapshot),
       cluster,
       notes: [...ensemble.notes, ...notes],
       omissions: omitted.length > 0 ? [{ note, span: enclosingSpan(omitted) }] : [],
@@ -195,7 +197,7 @@ async function analyse(
   selected: readonly ServerOutage[],
   all: readonly ServerOutage[],
   cluster: Cluster,
-): Promise<Pick<ClusterIncidents, 'history' | 'serverIncidents' | 'expiryIncidents'>> {
+): Promise<Pick<ClusterIncidents, 'history' | 'serverIncidents'> & { losses: readonly GroupedIncident[] }> {
   const yielder = new Yielder();
   const diagnosed: DiagnosedOutage[] = [];
   // The newest come first, because some evidence is read only for a limited number of outages.
@@ -231,7 +233,7 @@ async function analyse(
     serverIncidents: (await withPlannedWork(withImpact(incidents, history), cluster)).map(
       withSecondStopAdvice,
     ),
-    expiryIncidents: await findExpiredSessions(cluster, losses),
+    losses,
   };
 }
 

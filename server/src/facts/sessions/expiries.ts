@@ -1,10 +1,11 @@
-import { cached } from '../../log/cached.ts';
 import { instant, type Instant, type Interval, shift } from '../../log/instant.ts';
-import { type Cluster, type Server, type ServerPause, troublesBetween } from '../cluster.ts';
+import type { LogRecord } from '../../log/record.ts';
+import { parseSessionId } from '../../zookeeper/ids.ts';
+import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
+import { recordsInSpan } from '../messages/messagesInBlocks.ts';
 import { sampledSpans } from '../messages/scannedRows.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
-import { NEAR_MS } from '../outages/failures.ts';
-import { serverPausesIn } from '../pauses/serverPauses.ts';
+import { logsThatMayOverlap } from '../pauses/logSilences.ts';
 import { expiriesOf } from './steadyExpiries.ts';
 
 /** Many sessions that expired at nearly the same time. */
@@ -54,12 +55,21 @@ export const isExpiryCountPartial = ({ servers }: Cluster, { from, to }: Interva
     sampledSpans(logs, 'session-expired').some((span) => span.from <= to + GAP_MS && span.to >= from),
   );
 
-/** Finds a pause of the leader that ended as the burst began. A paused leader hears from no client. */
-export const pauseBeforeBurst = cached(
-  async ({ from, server }: ExpiryBurst, cluster: Cluster): Promise<ServerPause | undefined> => {
-    const before = { from: shift(from, -NEAR_MS), to: from };
-    return (await serverPausesIn(cluster, before)).find(
-      (pause) => pause.server === server && pause.to > before.from,
+export const sessionIdOf = ({ fields }: Pick<LogRecord, 'fields'>): bigint | undefined =>
+  parseSessionId(String(fields['sessionId']));
+
+/** Reads the sessions that a server expired in a span. Its scan table has only one for each second. */
+export async function expiredIdsIn(server: Server, span: Interval): Promise<bigint[]> {
+  const ids = new Set<bigint>();
+  for (const datedLog of logsThatMayOverlap(server.logs, span)) {
+    const found = await recordsInSpan(datedLog, ['session-expired'], span).catch((error: unknown) =>
+      server.omissions?.onUnreadable(datedLog.log)(error),
     );
-  },
-);
+    for (const record of found?.records ?? []) {
+      const at = datedLog.clock.toInstant(record.stamp);
+      const id = record.kind === 'session-expired' && sessionIdOf(record);
+      if (id && span.from <= at && at <= span.to) ids.add(id);
+    }
+  }
+  return [...ids];
+}

@@ -1,12 +1,9 @@
 import { cached } from '../../log/cached.ts';
-import { overlapMs, shift } from '../../log/instant.ts';
-import { PAUSE_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { lastTimeOf } from '../../workspace/clients/repeats.ts';
-import { type Cluster, periodAt, type ServerPause } from '../cluster.ts';
-import { serverPausesIn } from '../pauses/serverPauses.ts';
+import type { Cluster } from '../cluster.ts';
 import { periodBegunBy } from '../roles/periods.ts';
 import { addressesOf, failedAttempts } from './attempts.ts';
-import { type Disruption, expiryOf, type KnownOutage, READ_TIMEOUT_SHARE } from './disruption.ts';
+import { type Disruption, expiryOf, type KnownOutage } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';
 import { findWrongPort } from './wrongPort.ts';
 
@@ -16,32 +13,6 @@ const OUTAGE_SLACK_MS = 2_000;
 const MAX_NOTICE_MS = 60_000;
 /** A JVM remembers for this long that a name did not resolve. */
 const MIN_UNRESOLVED_MS = 10_000;
-
-/**
- * Finds the pause or freeze of the client's server, or of the leader, that explains why the session timed
- * out.
- */
-export const findCausingServerPause = cached(
-  async (disruption: Disruption, cluster: Cluster): Promise<ServerPause | undefined> => {
-    const { events, server, timeoutMs, outages } = disruption;
-    const [loss] = events;
-    const to = loss?.at ?? expiryOf(disruption)?.at;
-    if (to === undefined || !timeoutMs) return undefined;
-    const silence = { from: shift(to, -timeoutMs), to };
-    // An idle client pings after a third of its timeout, so it was silent for that long anyway.
-    const minMs = (loss ? 1 / 4 : READ_TIMEOUT_SHARE) * timeoutMs - PAUSE_TOLERANCE_MS;
-    const pauses = [
-      ...(await serverPausesIn(cluster, silence)),
-      ...outages.flatMap(({ origin }) => origin.pause ?? []),
-    ];
-    return pauses.find(
-      (pause) =>
-        (pause.server === server || periodAt(pause.server, pause.from)?.role === 'leading') &&
-        overlapMs(pause, silence) >= minMs &&
-        (!loss || pause.to >= to - OUTAGE_SLACK_MS),
-    );
-  },
-);
 
 /** Finds the outages that explain a disruption. */
 export const findCausingOutages = (disruption: Disruption, cluster: Cluster): KnownOutage[] =>

@@ -2,6 +2,7 @@ import { t } from '@vscode/l10n';
 import { lateStartOf } from '../../diagnosis/lateStarts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../../diagnosis/rule.ts';
 import type { Cluster } from '../../facts/cluster.ts';
+import { asEvidence, readEvidence, withRole } from '../../facts/evidence.ts';
 import { absenceOf } from '../../facts/history/absence.ts';
 import { serverName } from '../../facts/names.ts';
 import { countExpired, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
@@ -150,15 +151,15 @@ function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {
 /** Converts a burst of expired sessions to an incident in protocol form. */
 export async function burstToIncident(burst: ExpiredSessions, cluster: Cluster): Promise<Incident> {
   const { server, first, from, to, count, cause } = burst;
-  const at = { uri: first.uri, line: first.line };
   const title = t('{0} expired the first of these sessions', serverName(server));
+  const evidence = cause.evidence.toSpliced(1, 0, withRole('effect', asEvidence(first, title)));
   const texts = expiredTexts(burst);
   return {
     findingType: 'incident',
     from: cause.since ?? from,
     to,
     kind: 'sessions-expired',
-    first: toProtocolName(server),
+    first: toProtocolName(cause.servers[0] ?? server),
     ensemble: cluster.ensemble.name,
     cause: await toProtocolCause(cause, cluster),
     alsoSeen: [],
@@ -167,17 +168,6 @@ export async function burstToIncident(burst: ExpiredSessions, cluster: Cluster):
     sessionsExpired: count,
     ...texts,
     ...describedBy(texts.statements),
-    // ZooKeeper always logs these lines at INFO.
-    lines: [
-      {
-        ...at,
-        ...toProtocolName(server),
-        instant: first.at,
-        level: 'INFO',
-        title,
-        role: 'effect',
-        text: first.text,
-      },
-    ],
+    lines: await readEvidence(evidence, cluster, {}),
   };
 }

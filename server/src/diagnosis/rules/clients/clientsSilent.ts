@@ -1,7 +1,9 @@
 import { t } from '@vscode/l10n';
-import { asEvidence } from '../../../facts/evidence.ts';
+import { asEvidence, withRole } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { Rule } from '../../rule.ts';
+import type { BurstOrigin } from '../../../facts/sessions/burstOrigins.ts';
+import type { ExpiryBurst } from '../../../facts/sessions/expiries.ts';
+import type { Finding, Rule } from '../../rule.ts';
 import { checkServerSide, silenceSuspects } from '../sessions/clientSilent.ts';
 
 export const clientsSilent: Rule = {
@@ -10,23 +12,34 @@ export const clientsSilent: Rule = {
   harmsClients: true,
   doc: {
     title: 'Many clients fell silent at once',
-    evidence: 'Ten or more sessions expire together while no server drops out or pauses.',
+    evidence:
+      'Ten or more sessions expire together while no server drops out, and those that are examined agree on no cause. The finding names the server or client address that all share.',
     lookalike:
       'Short-lived clients that never close their sessions, which expire at a steady rate. A stall of the leader or its host, which need not leave a line.',
     fix: "Check the clients' logs and GC logs, and the network between them and the servers.",
   },
-  whySessionsExpired: ({ server, first }) => ({
-    certainty: 'possible',
-    guess: { suspects: silenceSuspects() },
-    isSymptom: true,
-    servers: [],
-    label: t('No pings'),
-    verbPhrase: t('recorded no ping from the clients in time'),
-    text: t('no pings were recorded in time'),
-    fix: () => [
-      t("Check the clients' logs and GC logs, and the network between the clients and the servers."),
-      checkServerSide(),
-    ],
-    evidence: [asEvidence(first, t('{0} expired the first of these sessions', serverName(server)))],
-  }),
 };
+
+/** Describes a burst whose sessions agree on no cause. */
+export const describeSilence = ({ server, first, creator }: ExpiryBurst & BurstOrigin): Finding => ({
+  certainty: 'possible',
+  guess: { suspects: silenceSuspects() },
+  isSymptom: true,
+  servers: [],
+  label: t('No pings'),
+  verbPhrase: t('recorded no ping from the clients in time'),
+  text: t('no pings were recorded in time'),
+  fix: () => [
+    creator &&
+      creator !== server &&
+      t(
+        'Check the GC log and the host of {0} for a pause, and its connection to the leader.',
+        serverName(creator),
+      ),
+    t("Check the clients' logs and GC logs, and the network between the clients and the servers."),
+    checkServerSide(),
+  ],
+  evidence: [
+    withRole('effect', asEvidence(first, t('{0} expired the first of these sessions', serverName(server)))),
+  ],
+});

@@ -183,13 +183,13 @@ const checkDisk: Advice = (deployment, servers) => ({
   servers,
 });
 
-const slowDiskFix: Advice = (deployment, servers) => [
+export const slowDiskFix: Advice = (deployment, servers) => [
   checkDisk(deployment, servers),
   useFasterStorage(deployment, servers),
 ];
 
 /** Whatever keeps a process from running also prolongs its fsync. */
-async function guessAbout({ at, ms = 0 }: TroubleMessage, server: Server): Promise<Guess> {
+export async function guessAbout({ at, ms = 0 }: TroubleMessage, server: Server): Promise<Guess> {
   const mayBeGc = !(await isGcRuledOut(server, { from: shift(at, -ms), to: at }));
   return {
     suspects: t('a slow disk, or a process or host that was paused, suspended or short of CPU'),

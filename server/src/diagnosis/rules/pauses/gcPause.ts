@@ -4,7 +4,6 @@ import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { gcPausesOf } from '../../../facts/pauses/serverPauses.ts';
-import { pauseBeforeBurst } from '../../../facts/sessions/expiries.ts';
 import { instant } from '../../../log/instant.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
@@ -55,13 +54,13 @@ export const gcPause: Rule = {
       longerPause,
     };
   },
-  async whySessionsExpired(burst, cluster) {
-    const pause = await pauseBeforeBurst(burst, cluster);
-    return pause?.cause === 'gc' ? describeGcPause(pause, burst.server, cluster) : undefined;
-  },
 };
 
-async function describeGcPause(pause: ServerPause, server: Server, cluster: Cluster): Promise<Finding> {
+export async function describeGcPause(
+  pause: ServerPause,
+  server: Server,
+  cluster: Cluster,
+): Promise<Finding> {
   const name = pauseName(pause);
   const thread = stalledThread(pause);
   const verbPhrase =

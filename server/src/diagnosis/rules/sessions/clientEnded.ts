@@ -85,9 +85,11 @@ async function findEnd(
   const { events, life, client, from } = disruption;
   const expiry = expiryOf(disruption);
   if (!expiry || events.length > 0 || refusalOf(disruption)) return undefined;
+  // A running client also closes its connection, after two thirds of its timeout without an answer.
+  const endedBy = expiry.at - (client ? 0 : (disruption.timeoutMs ?? 0) / 3);
   const hangUp = (await connectionErrors(disruption, cluster)).findLast(
     (error) =>
-      error.at <= expiry.at && /Unable to read additional data|Connection reset/.test(textWithReasons(error)),
+      error.at <= endedBy && /Unable to read additional data|Connection reset/.test(textWithReasons(error)),
   );
   const hasLogEnded = client !== undefined && client.span.to <= from + 2 * disruption.tickMs;
   const since = hangUp?.at ?? from;

@@ -9,7 +9,8 @@ import {
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
-import { findCausingOutages, findCausingServerPause } from '../../../facts/sessions/serverTrouble.ts';
+import { findCausingServerPause } from '../../../facts/sessions/serverStalls.ts';
+import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
 import { connectStringStep } from './connectStringStep.ts';
 

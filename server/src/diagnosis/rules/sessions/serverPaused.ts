@@ -1,4 +1,5 @@
 import { t } from '@vscode/l10n';
+import type { Cluster, ServerPause } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import {
@@ -7,11 +8,19 @@ import {
   expiryEvidence,
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
-import { findCausingOutages, findCausingServerPause } from '../../../facts/sessions/serverTrouble.ts';
+import {
+  findCausingFsync,
+  findCausingServerPause,
+  type FsyncStall,
+  inferCausingFreeze,
+} from '../../../facts/sessions/serverStalls.ts';
+import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
 import { overlapMs } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { pauseName } from '../../pauseTexts.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
+import { troubleEvidence } from '../../troubleEvidence.ts';
+import { guessAbout, slowDiskFix } from '../disk/slowFsync.ts';
 import { freezeFix } from '../pauses/frozen.ts';
 import { gcFix } from '../pauses/gcFix.ts';
 import { connectStringStep } from './connectStringStep.ts';
@@ -23,7 +32,7 @@ export const serverPaused: Rule = {
   doc: {
     title: "The client's server paused or froze",
     evidence:
-      "The client's server, or the leader, paused or froze while the client waited for it. In the client's log alone: a read timeout on time, after which another server accepts the session at once.",
+      "The client's server, or the leader, paused or froze while the client waited for it. A long fsync before an expiry makes that possible. It is likely if the server is silent until several sessions have expired, and then finds several connections closed at once. In the client's log alone: a read timeout on time, after which another server accepts the session at once.",
     lookalike:
       "A broken link to that one server. The client's log cannot rule it out, so the pause must show in the servers' logs.",
     fix: 'The finding has the steps for that pause. If the connect string has only that server, add the others.',
@@ -31,35 +40,82 @@ export const serverPaused: Rule = {
   async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed') return undefined;
     const pause = await findCausingServerPause(disruption, cluster);
-    if (!pause)
-      return findCausingOutages(disruption, cluster).length > 0 ? undefined : findSilentServer(disruption);
-    const { server, cause, from, to, location } = pause;
-    const [name, duration] = [serverName(server), formatDuration(to - from)];
-    const text =
-      cause === 'gc'
-        ? t('{0} paused for {1} ({2})', name, duration, pauseName(pause))
-        : location
-          ? t('{0} paused or froze for {1}', name, duration)
-          : t('{0} probably froze', name);
-    const behind = disruption.outages.find(
-      ({ origin }) => origin.server === server && origin.pause && overlapMs(origin.pause, pause) > 0,
-    );
-    const pauseFix = behind ? undefined : await (cause === 'gc' ? gcFix(pause, cluster) : freezeFix(pause));
-    return {
-      certainty: location ? 'proven' : 'likely',
-      ...(cause === 'gc' && { kind: 'jvm-pause' }),
-      isEffect: true,
-      servers: [server],
-      label: cause === 'gc' ? t('Server GC {0}', duration) : t('Server paused or frozen'),
-      ...(cause === 'gc' && { plainLabel: t('Server GC') }),
-      text,
-      hedgedTexts: cause === 'gc' ? [] : ['text'],
-      ...(behind && { behind }),
-      fix: (deployment, servers) => [pauseFix?.(deployment, servers), connectStringStep(disruption, cluster)],
-      evidence: [asEvidence(location, text), lossEvidence(disruption), expiryEvidence(disruption)],
-    };
+    if (pause) return describePause(pause, disruption, cluster);
+    if (findCausingOutages(disruption, cluster).length > 0) return undefined;
+    const stall = findCausingFsync(disruption, cluster);
+    if (stall) return describeFsync(stall, disruption, cluster);
+    return (await findUnloggedFreeze(disruption, cluster)) ?? findSilentServer(disruption);
   },
 };
+
+async function describePause(
+  pause: ServerPause,
+  disruption: Disruption,
+  cluster: Cluster,
+): Promise<SessionFinding> {
+  const { server, cause, from, to, location } = pause;
+  const [name, duration] = [serverName(server), formatDuration(to - from)];
+  const text =
+    cause === 'gc'
+      ? t('{0} paused for {1} ({2})', name, duration, pauseName(pause))
+      : location
+        ? t('{0} paused or froze for {1}', name, duration)
+        : t('{0} probably froze', name);
+  const behind = disruption.outages.find(
+    ({ origin }) => origin.server === server && origin.pause && overlapMs(origin.pause, pause) > 0,
+  );
+  const pauseFix = behind ? undefined : await (cause === 'gc' ? gcFix(pause, cluster) : freezeFix(pause));
+  return {
+    certainty: location ? 'proven' : 'likely',
+    ...(cause === 'gc' && { kind: 'jvm-pause' }),
+    isEffect: true,
+    servers: [server],
+    label: cause === 'gc' ? t('Server GC {0}', duration) : t('Server paused or frozen'),
+    ...(cause === 'gc' && { plainLabel: t('Server GC') }),
+    text,
+    hedgedTexts: cause === 'gc' ? [] : ['text'],
+    pause,
+    ...(behind && { behind }),
+    fix: (deployment, servers) => [pauseFix?.(deployment, servers), connectStringStep(disruption, cluster)],
+    evidence: [asEvidence(location, text), lossEvidence(disruption), expiryEvidence(disruption)],
+  };
+}
+
+async function describeFsync(
+  { server, fsync, from, to }: FsyncStall,
+  disruption: Disruption,
+  cluster: Cluster,
+): Promise<SessionFinding> {
+  const verbPhrase = t('stalled for {0} in fsync', formatDuration(to - from));
+  return {
+    certainty: 'possible',
+    guess: await guessAbout(fsync, server),
+    isEffect: true,
+    servers: [server],
+    label: t('Slow fsync'),
+    variant: 'fsync',
+    text: t('{server} {did}', { server: serverName(server), did: verbPhrase }),
+    fix: slowDiskFix,
+    evidence: [troubleEvidence(fsync, cluster), lossEvidence(disruption), expiryEvidence(disruption)],
+    since: from,
+  };
+}
+
+async function findUnloggedFreeze(
+  disruption: Disruption,
+  cluster: Cluster,
+): Promise<SessionFinding | undefined> {
+  const freeze = await inferCausingFreeze(disruption, cluster);
+  if (!freeze) return undefined;
+  const name = serverName(freeze.pause.server);
+  const finding = await describePause(freeze.pause, disruption, cluster);
+  const title = t('{0} resumed, and found that clients had closed their connections', name);
+  return {
+    ...finding,
+    text: t('{0} probably paused or froze', name),
+    evidence: [asEvidence(freeze.hangUp, title), ...finding.evidence],
+  };
+}
 
 /** Infers a pause from the client's log alone: one server did not answer, and the next one did. */
 function findSilentServer(disruption: Disruption): SessionFinding | undefined {
