@@ -4,6 +4,7 @@ import type { Server } from '../../facts/cluster.ts';
 import type { ClusterPeriod as Stretch, LeadershipEnd } from '../../facts/history/clusterPeriod.ts';
 import { clusterTimeline, votersAt } from '../../facts/history/clusterTimeline.ts';
 import type { History } from '../../facts/history/history.ts';
+import { rolloutAt } from '../../facts/kubernetes/rollouts.ts';
 import type { FileLocation } from '../../log/server.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { ClusterHistory } from '../../protocol/cluster.ts';
@@ -15,7 +16,9 @@ import { toProtocolName } from '../incidents/protocolCause.ts';
 export function clusterHistory(history: History): ClusterHistory {
   const periods = clusterTimeline(history);
   const zone = mostCommonZone(history.cluster.ensemble);
-  const firstWithLeader = periods.findIndex(({ state }) => state === 'led');
+  // Logs that begin in a rollout do not show the ensemble's first start.
+  const beginsInRollout = periods[0] && rolloutAt(periods[0].from, history.cluster);
+  const firstWithLeader = beginsInRollout ? 0 : periods.findIndex(({ state }) => state === 'led');
   return {
     voters: votersAt(Infinity, history.cluster).length,
     zone,
