@@ -41,19 +41,22 @@ export default async (open) => {
     await eventually(workbench.incidentCounts, (status) => status.includes('problems'), 'the problems');
     const tabs = () => workbench.page.locator('.tab.active').allInnerTexts();
 
-    // The first row's line is the starting line, so both rows lead to a page.
-    for (const [index, words] of ['cluster id', 'Data lost'].entries()) {
+    // The finding's line is the starting line, so both rows lead to a page.
+    for (const [index, words, title] of [
+      [1, 'cluster id', 'cluster id'],
+      [0, 'lost all its data', 'Data lost'],
+    ]) {
       await workbench.openFile('mq-1/server.log', 2);
       await workbench.press('Control+Alt+k');
       const rows = await eventually(
         workbench.pickItems,
-        (items) => items.some(({ label }) => label.includes('Data lost')),
+        (items) => items.some(({ label }) => label.includes('lost all its data')),
         'the row of the lost data',
       );
       assert.ok(rows[index].label.includes(words), rows[index].label);
       await workbench.selectPickItem(words);
       await workbench.press('Enter');
-      await eventually(tabs, (names) => names.some((tab) => tab.includes(words)), `the page "${words}"`);
+      await eventually(tabs, (names) => names.some((tab) => tab.includes(title)), `the page "${title}"`);
     }
   } finally {
     removeRunFolder(runFolder);

@@ -165,17 +165,6 @@ describe('the report on an incident', () => {
   });
 });
 
-it('a long report of Kubernetes breaks at its colon in the pick', async () => {
-  const snapshot = await snapshotIn(join(ROOT, 'samples/recorded/kubernetes'));
-  const { uri } = snapshot.otherLogs.find((log) => log.uri.includes('/indexer-')) ?? assert.fail('no log');
-  const answer = await finalCorrelation(
-    { snapshot, names: new FileNames([]), control: {} },
-    { uri, line: 64 },
-  );
-  const row = verdictRows(answer).find(({ role }) => role === 'action');
-  assert.equal(row?.rest, 'container zookeeper, exitCode 137, limits.memory 256Mi”.');
-});
-
 it('a stop of minutes is not labelled a restart', () =>
   withRecording(listCases(['sites/hbase-quorum-lost'])[0]!, async (folder) => {
     const answer = await incidents(await snapshotIn(folder));

@@ -33,7 +33,7 @@ import {
   wrappedMessage,
 } from './pickLines.ts';
 import { ASK_KEY, type ChangesFold, changesFold, offersAssistant } from './pickOffers.ts';
-import { type VerdictRow, verdictRows } from './pickVerdict.ts';
+import { lossRows, type VerdictRow, verdictRows } from './pickVerdict.ts';
 
 /** A row of the quick pick of "Correlate Around This Line". */
 export type PickRow = vscode.QuickPickItem &
@@ -228,6 +228,8 @@ function statementRow(
     role,
   };
   const page = pageOf(answer);
+  const lossPage = answer.incident?.dataLoss?.page ?? page;
+  if (role === 'loss' && lossPage) return { ...row, command: SHOW_PAGE, argument: lossPage };
   // The user is already at that line, so the row leads to the explanation.
   if (role !== 'state' && page && at && isInPivot(at, answer.pivot))
     return { ...row, command: SHOW_PAGE, argument: page };
@@ -242,6 +244,7 @@ function statementRow(
 function offerRows(answer: Correlation): PickRow[] {
   const { state, incident, nearestFinding, pivot } = answer;
   const ask = offersAssistant(answer) ? [askRow()] : [];
+  if (incident && lossRows(incident).length > 0) return ask;
   const { dataLoss } = incident ?? {};
   if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error'), ...ask];
   if (!state || incident || !nearestFinding) return ask;

@@ -14,7 +14,7 @@ import {
 /** One statement at the top of the quick pick. */
 export interface VerdictRow {
   readonly key: string;
-  readonly role: 'state' | 'cause' | 'traffic' | 'action';
+  readonly role: 'loss' | 'state' | 'cause' | 'traffic' | 'action';
   readonly icon: string;
   readonly text: string;
   /** What follows the colon or the first sentence of a long statement, which takes a second line. */
@@ -71,9 +71,16 @@ export function verdictRows(answer: Correlation): VerdictRow[] {
   const news = [...causeRows(answer), ...actions];
   const state = stateRow(answer);
   // A state that is not part of the verdict follows it. At the top, a quorum would read as an all-clear.
-  const verdict = !incident || isStateFirst(incident.statements) ? [...state, ...news] : [...news, ...state];
+  const isFirst = !incident || (incident.verdict?.state !== undefined && isStateFirst(incident.statements));
+  const verdict = isFirst ? [...state, ...news] : [...lossRows(incident), ...news, ...state];
   return [...verdict, ...traffic].map(brokenRow);
 }
+
+/** Lists the statement that data was lost before a client's trouble. It takes the place of the state. */
+export const lossRows = ({ statements }: Incident): VerdictRow[] =>
+  statements
+    .filter(({ role, writes, isContext }) => role === 'state' && isContext && writes === undefined)
+    .map(({ text }) => ({ key: 'loss', role: 'loss', icon: 'error', text, description: '', at: undefined }));
 
 /** Returns what happened to the servers, if a client only suffered from their incident. */
 function outageBehind({ listedAs, statements }: Incident): string | undefined {
@@ -92,6 +99,9 @@ function stateRow({ state, incident }: Correlation): VerdictRow[] {
     const description = (isSame && stated.writes === 'no' && outageBehind(incident)) || atPivot;
     return [{ ...row, icon: STATE_ICONS[stated.writes], text: stated.words, description }];
   }
+  // Why the servers were down says more than that no log shows their state.
+  const behind = incident && state?.writes === 'unknown' && !state.clients && outageBehind(incident);
+  if (behind) return [{ ...row, icon: 'error', text: behind, description: '', at: incident.cause.at }];
   // Beside a finding, a bare "unknown" would seem to doubt it.
   if (!state || (incident && state.writes === 'unknown' && state.details === '')) return [];
   const icon = state.resumed ? 'info' : STATE_ICONS[state.writes];
