@@ -35,9 +35,7 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   if (stop) {
     const stopped = stoppedState(stop, moment);
     if (stop.to > moment.from || !isServingThroughout(atMoment, moment)) return stopped;
-    const serving = servingState(atMoment, false, answer, history);
-    if (stop.phases.every(isPartlySeenStart)) return serving;
-    const { title, details } = serving;
+    const { title, details } = servingState(atMoment, false, answer, history);
     return { ...stopped, resumed: true, title, details: sentences(details, stopped.title, stopped.details) };
   }
   if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
@@ -86,10 +84,6 @@ async function stateByWrites({ from, to }: Span, { cluster }: History): Promise<
 
 /** Whether the only server is presumed down just because it logged nothing more before its next start. */
 const mayBeOnlyQuiet = ({ states }: Phase): boolean => only(states)?.absence?.start === 'earliest';
-
-/** Whether servers were only starting, while no log shows another one. That one may have served by itself. */
-const isPartlySeenStart = ({ states }: Phase): boolean =>
-  states.every(({ absence }) => !absence) && states.some(({ serving }) => serving === 'unknown');
 
 const isServingThroughout = (phases: readonly Phase[], { from, to }: Span): boolean =>
   phases[0]?.from === from && phases.at(-1)?.to === to && phases.every(({ writes }) => writes === 'yes');
