@@ -16,14 +16,12 @@ const MAX_OUTAGES = 100;
 
 const budgetOf = cached((_cluster: Cluster) => ({ outages: MAX_OUTAGES }));
 
-/** Finds the silences in packet captures that were long enough to cause a leader's outage. */
+/** Finds the silences in packet captures that were long enough to cause an outage. */
 export const capturedSilences = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<PacketVerdict[]> => {
     const captures = capturesOf(cluster);
     noteSkippedCaptures({ from: outage.from - outage.server.timeoutMs, to: outage.from }, cluster);
     if (captures.length === 0 || outage.stall) return [];
-    // A learner has one quorum connection, on which a freeze looks like one blocked thread.
-    if (['following', 'observing'].includes(outage.lostRole.role)) return [];
     const { leader, leaderTimeout, leaderKeptLeading, isOneOfSeveral } = leaderLinkOf(outage, cluster);
     // If the leader neither timed out on this server nor kept leading, its own outage explains this one.
     if (isOneOfSeveral || (leader && !leaderTimeout && !leaderKeptLeading)) return [];
