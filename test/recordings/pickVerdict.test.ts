@@ -32,6 +32,11 @@ describe("the pick on an application's error", () => {
     );
   });
 
+  it('claims no time without writes while the new pods started beside the old one', async () => {
+    const rows = await rowsOfCase('helm/grow-to-three-chart', 'crm-eu/mailer-c77cbc6bc-56skk/app.log', 66);
+    assert.equal(rows.at(-1)?.description, 'State unknown: server 1. The leader was server 3.');
+  });
+
   it('says why the server could not start, although no log covers that time', async () => {
     const rows = await rowsOfCase(
       'helm/no-snapshot-quiet-chart',

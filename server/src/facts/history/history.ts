@@ -1,7 +1,7 @@
 import { bisect } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Span, instant } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
 import { membershipOf } from '../../workspace/nodes/membership.ts';
 import type { QuorumMember } from '../../workspace/nodes/quorums.ts';
 import { type Cluster, type Server, isServing, MAX_UNLOGGED_MS } from '../cluster.ts';
@@ -44,6 +44,8 @@ export class History {
   readonly #absences: readonly Absence[];
   readonly #unseenEnds: readonly UnseenEnd[];
   readonly #isSizeKnown: boolean;
+  /** If only one server had an earlier pod: when that ended. It may have served by itself until then. */
+  readonly #loneUntil: number;
   /** Spans in which a leader is proven to have had a quorum, whatever the list of voters suggests. */
   #spansWithQuorum: readonly Span[];
   #phases: readonly Phase[] | undefined;
@@ -58,6 +60,8 @@ export class History {
     this.#spansWithQuorum = spansWithWrites;
     this.#unseenEnds = unseenEnds(outages, cluster);
     this.#isSizeKnown = isSizeKnown(cluster);
+    this.#loneUntil =
+      only(this.#servers.map(({ ranUntil }) => ranUntil).filter(Number.isFinite)) ?? -Infinity;
   }
 
   stateAt({ node }: Server, at: number): State | undefined {
@@ -94,7 +98,7 @@ export class History {
       : (leader ?? states.find(({ serving, isLogged }) => serving === 'yes' && isLogged));
     const isStoppedBy = (isOut: (state: State) => boolean): boolean => {
       const out = states.filter((state) => isOut(state) && !mayLead(state, witness));
-      if (out.length === 0) return false;
+      if (out.length === 0 || (at < this.#loneUntil && out.every(({ absence }) => !absence))) return false;
       if (!witness && out.some(({ absence }) => absence && at < earliestElection(absence))) return true;
       if (
         !this.#isSizeKnown ||

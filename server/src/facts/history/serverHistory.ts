@@ -51,7 +51,7 @@ export class ServerHistory {
   /** If it leads as its log begins: since when. An early loss of a learner shows that it led before. */
   readonly #ledSince: number;
   /** Until when an earlier container ran, whose log is gone. */
-  readonly #ranUntil: number;
+  readonly ranUntil: number;
 
   constructor(server: Server, absences: readonly Absence[], cluster: Cluster) {
     const { ensemble, followedLeaders, voters } = cluster;
@@ -65,7 +65,7 @@ export class ServerHistory {
       : (ensemble.members.find(({ node }) => node.name === server.node)?.periods ?? []);
     this.#logged = { from: own[0]?.from ?? Infinity, to: own.at(-1)?.to ?? -Infinity };
     const [first] = server.periods;
-    this.#ranUntil = lastPodEndBefore(first?.from ?? -Infinity, server, cluster);
+    this.ranUntil = lastPodEndBefore(first?.from ?? -Infinity, server, cluster);
     const marginMs = server.timeoutMs + STATE_TOLERANCE_MS;
     this.#ledSince =
       first?.beganBefore &&
@@ -80,7 +80,7 @@ export class ServerHistory {
   /** All times at which its state may change. */
   changes(): number[] {
     const { periods, quietUntil = Infinity } = this.server;
-    const times = [this.#ledSince, this.#ranUntil, this.#logged.to, quietUntil];
+    const times = [this.#ledSince, this.ranUntil, this.#logged.to, quietUntil];
     for (const { from, servingFrom = from, knownUntil = from } of periods)
       times.push(from, servingFrom, knownUntil);
     for (const period of periodsInRole(this.server, 'leading'))
@@ -120,7 +120,7 @@ export class ServerHistory {
         (next.outage.silentSince ?? Infinity) <= at &&
         (next.outage.isSilenceSuspect === true || wasDropped(next)));
     const serving = isCertain ? 'no' : mayBeOut ? 'unknown' : this.#servingIn(period, at, isLogged);
-    const isBeforeStart = !period && first?.role === 'starting' && at >= this.#ranUntil;
+    const isBeforeStart = !period && first?.role === 'starting' && at >= this.ranUntil;
     const isPresumedOut = absence ? at < absence.certain.from : isBeforeStart;
     const process =
       serving === 'unknown' && !isPresumedOut
