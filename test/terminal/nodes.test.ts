@@ -21,7 +21,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
       '  myid       2',
       '  addresses  10.255.0.97',
       '  quorum     10.255.0.97:2888  (node8/conf/zoo.cfg:6)',
-      '  logs       none found',
+      '  logs       no line of ZooKeeper found',
       '',
       '8 · node8 · 10.255.0.141 · follower until shutdown',
       '  myid       8  (node8/log/zookeeper.log:2)',
