@@ -50,6 +50,8 @@ export interface GroupedIncident extends Interval {
   readonly looksPlanned?: true;
   /** The rollout that this work was, if clients lost their sessions in it. */
   readonly harmfulRollout?: Rollout;
+  /** For a rollout: the incident in which one of its new pods then failed. */
+  readonly laterFailure?: DiagnosedIncident;
   /** True if no log shows a step of a rollout. */
   readonly hasBlindPeriod?: true;
   /** The steps of that series. */

@@ -16,7 +16,7 @@ import { mapConcurrently } from '../reading/promises.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import type { ClusterIncidents } from './incidents.ts';
 import { mainCauseOf, repairOf, serversWithCause } from './mainCause.ts';
-import { adviceFor } from './rollouts.ts';
+import { adviceFor, laterFailureText } from './rollouts.ts';
 
 export interface DiagnosedDisruption extends Disruption {
   readonly cause: Diagnosed<SessionFinding>;
@@ -119,6 +119,7 @@ function withOutageCause(finding: Diagnosed<SessionFinding>, cluster: Cluster): 
   const fix = repairOf(cause, incident) ? cause.prevention : adviceFor(cause, incident, cluster);
   const withSteps: Diagnosed<SessionFinding> = {
     ...finding,
+    ...(incident.laterFailure && { detail: sentences(finding.detail, laterFailureText(incident)) }),
     fix: (deployment, servers) => [
       fix?.(deployment, serversWithCause(cause, incident)),
       finding.fix(deployment, servers),

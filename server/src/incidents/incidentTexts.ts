@@ -23,6 +23,7 @@ import { dropoutSentences, isPlainDropout } from './dropoutTexts.ts';
 import { type Impact, quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
 import { lostQuorumHeadline } from './lostQuorum.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
+import { laterFailureText } from './rollouts.ts';
 import {
   causeSentence,
   distinctServers,
@@ -46,6 +47,7 @@ export type IncidentTexts = Pick<
   | 'plainDropout'
   | 'duration'
   | 'quorumKept'
+  | 'ledToFailure'
 >;
 
 export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
@@ -265,6 +267,7 @@ function restartSeriesTexts(
     statements: [
       ...withHeadline(incident.work ?? []),
       ...asBrief(asStatements('guess', incident.looksPlanned && t('This looks planned.'))),
+      ...asBrief(asStatements('detail', laterFailureText(incident))),
       ...asBrief(asStatements('impact', stillOutText(incident), recovery?.sentence)),
       ...(quorum ? [statementOf(quorum)] : []),
       ...asStatements(
@@ -276,6 +279,7 @@ function restartSeriesTexts(
     ],
     ...titleWithServers(label, fault?.servers ?? servers),
     ...effectFields(quorum?.short, recovery?.short ?? t('took {0}', duration)),
+    ...(incident.laterFailure && { ledToFailure: true }),
   };
 }
 

@@ -16,7 +16,7 @@ import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { endsWithRemoval } from './memberOutages.ts';
-import { withWholeRollout } from './rollouts.ts';
+import { withLaterFailure, withWholeRollout } from './rollouts.ts';
 
 /** Something that an operator does, with the stops that it explains. */
 interface Action {
@@ -64,9 +64,10 @@ export async function withPlannedWork(
         merged.push(withWholeRollout(workOf(steps, actionsIn(steps), cluster), cluster));
   }
   const joined = new Set(merged.flatMap(({ restarts = [] }) => restarts));
-  return [...incidents.filter((incident) => !joined.has(incident)), ...merged].sort(
+  const all = [...incidents.filter((incident) => !joined.has(incident)), ...merged].sort(
     (a, b) => a.from - b.from,
   );
+  return all.map((incident) => withLaterFailure(incident, all, cluster));
 }
 
 /** Divides incidents where they are too far apart to be one piece of maintenance. */

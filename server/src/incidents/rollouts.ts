@@ -1,4 +1,5 @@
 // What a rollout means for an incident: its blind period, its harm, and its advice.
+import { t } from '@vscode/l10n';
 import { reviewRollout, undoRolloutFirst } from '../advice/rollouts.ts';
 import type { Advice } from '../advice/step.ts';
 import type { Diagnosed, Finding } from '../diagnosis/rule.ts';
@@ -13,11 +14,12 @@ import {
   rolloutsOf,
   serversOfRollout,
 } from '../facts/kubernetes/rollouts.ts';
+import { serverName } from '../facts/names.ts';
 import { isWait } from '../facts/outages/joining.ts';
 import { clientsOf } from '../facts/sessions/clientLogs.ts';
 import type { Span } from '../log/instant.ts';
 import type { DiagnosedIncident } from './classify.ts';
-import { type MainCause, mainCauseOf } from './mainCause.ts';
+import { type MainCause, mainCauseOf, serversWithCause } from './mainCause.ts';
 
 /**
  * Adds to planned work what only the events and the clients show. A replaced pod takes its log with it, so the
@@ -45,12 +47,38 @@ const hasLostSession = ({ from, to }: Span, cluster: Cluster): boolean =>
     events.some(({ kind, at }) => kind.startsWith('expir') && from <= at && at <= to),
   );
 
+/** Links a rollout that looked planned to the failure that began with it. */
+export function withLaterFailure(
+  work: DiagnosedIncident,
+  all: readonly DiagnosedIncident[],
+  cluster: Cluster,
+): DiagnosedIncident {
+  const rollout = work.kind === 'rolling-restart' && rolloutAt(work.from, cluster);
+  if (!rollout) return work;
+  const laterFailure = all.find(
+    (other) => other.from > work.from && findBreakingRollout(mainCauseOf(other), cluster) === rollout,
+  );
+  const { looksPlanned: _looksPlanned, ...harmful } = work;
+  return laterFailure ? { ...harmful, laterFailure } : work;
+}
+
+export function laterFailureText({ laterFailure }: DiagnosedIncident): string | undefined {
+  if (!laterFailure) return undefined;
+  const { cause, outage } = mainCauseOf(laterFailure);
+  return t('Then {0} {1}.', serverName(outage.server), cause.verbPhrase);
+}
+
 /** Returns the advice for a cause of an incident. For the main cause, that begins with the rollout behind it. */
 export function adviceFor(cause: Diagnosed<Finding>, incident: DiagnosedIncident, cluster: Cluster): Advice {
   if (rolloutsOf(cluster).length === 0) return cause.fix;
   const main = mainCauseOf(incident);
   if (cause !== main.cause) return cause.fix;
-  const { harmfulRollout } = incident;
+  const { harmfulRollout, laterFailure } = incident;
+  if (laterFailure) {
+    const later = mainCauseOf(laterFailure).cause;
+    return (deployment) =>
+      adviceFor(later, laterFailure, cluster)(deployment, serversWithCause(later, laterFailure));
+  }
   if (harmfulRollout) return () => reviewRollout(harmfulRollout, cluster);
   const rollout = findBreakingRollout(main, cluster);
   if (!rollout) return cause.fix;

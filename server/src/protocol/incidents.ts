@@ -223,6 +223,8 @@ export interface Incident extends WithTraffic, Title, Description, WithVerdict {
   /** How long it lasted, if that is known: `about 8 s`. */
   duration?: string;
   quorumKept?: true;
+  /** For a rollout: true if one of its new pods then failed. */
+  ledToFailure?: true;
   /** The impact, for the same row: `quorum kept · rejoined after 15.8 s`. */
   effect: string;
   /** The first two parts of `effect`, as one phrase. */

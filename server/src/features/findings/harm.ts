@@ -48,6 +48,7 @@ export function harmOfIncident(incident: Incident): Harm {
   if (isOrderlyRestart(incident)) {
     if (isLongWriteStop(incident)) return 'writes';
     if (incident.affectedClients?.some(({ lostSession }) => lostSession)) return 'clients';
+    if (incident.ledToFailure) return 'other';
     return kind === 'flapping' ? 'recurring' : 'restart';
   }
   if (writeStopMs(incident) >= MIN_NO_WRITES_MS) return 'writes';
