@@ -58,25 +58,30 @@ const writeCommonJs = {
 };
 
 /**
- * Replaces the getters of exports with plain values, which speeds up their use in other files. An export
- * without a value keeps its getter, because it is assigned later.
+ * Replaces the export clause that ends a module with plain values. esbuild would write a getter for each, which is
+ * slow to load and to use. Only an export without a value gets one, because it is assigned later.
  */
-const plainExportsFooter = `module.exports = Object.defineProperties({}, Object.fromEntries(
-  Object.entries(Object.getOwnPropertyDescriptors(module.exports)).map(([name, own]) =>
-    [name, own.get?.() !== undefined ? { value: own.get(), enumerable: true } : own])));`;
+function withPlainExports(module) {
+  return module.replace(/\bexport ?\{([\w$,\s]+)\};$/m, (_, list) => {
+    const properties = list.split(',').map((item) => item.trim().split(' as ').reverse().join(': '));
+    return `const __values = () => ({ ${properties} });
+      module.exports = Object.defineProperty(__values(), '__esModule', { value: true });
+      for (const [name, value] of Object.entries(module.exports))
+        if (value === undefined) Object.defineProperty(module.exports, name, { get: () => __values()[name] });`;
+  });
+}
 
 const moduleUrlBanner = `'use strict'; const __moduleUrl = require('node:url').pathToFileURL(__filename).href;`;
 
 /** Converts an ES module to CommonJS and writes it to `dist`. Returns the names of the written files. */
 async function writeModule(name, module) {
-  const { code, map } = await transform(module, {
+  const { code, map } = await transform(withPlainExports(module), {
     ...common,
     format: 'cjs',
     // `import()` becomes `require()`, so loading our files does not wait for Node's ES module loader.
     supported: { 'dynamic-import': false },
     define: { 'import.meta.url': '__moduleUrl' },
     banner: module.includes('import.meta.url') ? moduleUrlBanner : '',
-    footer: plainExportsFooter,
     sourcefile: name,
     sourcemap: withMaps && 'external',
   });
