@@ -16,7 +16,7 @@ const MAX_OUTAGES = 100;
 
 const budgetOf = cached((_cluster: Cluster) => ({ outages: MAX_OUTAGES }));
 
-/** Finds the silences in packet captures that were long enough to cause an outage. */
+/** Finds the silences in packet captures that may be freezes, and were long enough to cause an outage. */
 export const capturedSilences = cached(
   async (outage: ServerOutage, cluster: Cluster): Promise<PacketVerdict[]> => {
     const captures = capturesOf(cluster);
@@ -31,7 +31,7 @@ export const capturedSilences = cached(
     }
     const { timeoutMs, pingMs } = outage.server;
     const window = { from: shift(outage.from, -timeoutMs), to: shift(outage.from, timeoutMs / 2) };
-    const verdicts = await packetVerdicts(captures, window, cluster);
+    const verdicts = await packetVerdicts(captures, window, cluster, { onlyFreezes: true });
     return verdicts.filter(({ from, to }) => to - from >= timeoutMs - pingMs);
   },
 );

@@ -44,12 +44,13 @@ export interface ServersWithLogs {
 /**
  * Finds silent connections between servers in packet captures, and whether a process or the link was at
  * fault. Rejects with the signal's reason. An unreadable capture is skipped, with an omission.
+ * With `onlyFreezes`, a silence that cannot be a freeze is left out, which saves measuring it.
  */
 export async function packetVerdicts(
   logs: readonly DatedLog[],
   window: Interval,
   servers?: ServersWithLogs,
-  control: TaskControl = {},
+  control: TaskControl & { readonly onlyFreezes?: boolean } = {},
 ): Promise<PacketVerdict[]> {
   const captures = logs.filter(({ log }) => log.dialect.connections?.segment);
   const ports = servers ? quorumPortsOf(servers.ensemble) : [];
@@ -69,13 +70,13 @@ export async function packetVerdicts(
   for (const own of listsBy(awaited, ({ silent, other }) => [silent, other].sort().join(' ')).values()) {
     const [longest] = own as [FoundSilence];
     const silences = own.filter((silence) => isSimultaneous(silence, longest));
+    const freeze = await freezeVerdict(silences, all, servers);
+    if (!freeze && control.onlyFreezes) continue;
     const traffic = await measureSilence(longest, captures, ports);
     control.signal?.throwIfAborted();
     if (!traffic) continue;
     const blamesNetwork = [...traffic.values()].some((way) => isBroken(way) || lacksPackets(way));
-    const verdict = blamesNetwork
-      ? lossVerdict(silences, traffic)
-      : await freezeVerdict(silences, all, servers);
+    const verdict = blamesNetwork ? lossVerdict(silences, traffic) : freeze;
     if (verdict) verdicts.push(verdict);
   }
   return verdicts.sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, MAX_VERDICTS);
