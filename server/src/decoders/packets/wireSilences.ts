@@ -53,11 +53,9 @@ export async function wireSilences(
     },
     control,
   );
-  return (
-    finder
-      .finish()
-      // A side that retransmits is trying to send, so it is not the silent one.
-      .filter(({ silent, stuck }) => !stuck.includes(silent))
-      .map(({ silent, last, to, closedAt = to }) => ({ silent, from: last.at, to: closedAt }))
-  );
+  return finder
+    .finish()
+    // A side that retransmits is trying to send, so it is not the silent one.
+    .filter(({ silent, stuck }) => !stuck.includes(silent))
+    .map(({ silent, last, to, closedAt = to }) => ({ silent, from: last.at, to: closedAt }));
 }

@@ -1,3 +1,4 @@
+import { cached } from '../../log/cached.ts';
 import type { ChangeLines } from './changeLines.ts';
 import {
   type Counters,
@@ -10,6 +11,8 @@ import type { ItemPrinter, TextSize } from './itemPrinter.ts';
 import { LENGTH_DELIMITED, type ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
 import { bytesOf, escapeControls, Tags } from './tags.ts';
 import { bigLength, integerLength, type TextBuffer } from './textBuffer.ts';
+
+const labelsOf = cached((names: Counters['names']) => names.map((name) => bytesOf(` ${name}=`)));
 
 /**
  * Reads and prints a set of counters, a line for each. A counter that is missing in the frame prints as 0.
@@ -24,7 +27,7 @@ class CounterLines {
 
   constructor({ names, indexByField }: Counters) {
     this.#indexByField = indexByField;
-    this.#labels = names.map((name) => bytesOf(` ${name}=`));
+    this.#labels = labelsOf(names);
     this.#labelBytes = this.#labels.reduce((sum, { length }) => sum + length, 0);
     this.#values = new Float64Array(names.length);
   }

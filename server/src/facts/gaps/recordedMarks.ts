@@ -60,11 +60,11 @@ export async function missingDataFileBefore(
 
 /** Finds the next data file of each backup or folder. It shows whether the samples go on. */
 function dataFilesAfter(near: readonly DatedLog[], all: readonly DatedLog[]): DatedLog[] {
-  const dataFiles = dataFilesOf(all);
+  const recordings = listsBy(all, ({ log }) => recordingOf(log));
   return [...listsBy(near, ({ log }) => recordingOf(log))].flatMap(([recording, chosen]) => {
     const lastNumber = Math.max(...chosen.map(numberOf));
-    const later = dataFiles.filter(
-      (file) => file.log.size > 0 && numberOf(file) > lastNumber && recordingOf(file.log) === recording,
+    const later = dataFilesOf(recordings.get(recording) ?? []).filter(
+      (file) => file.log.size > 0 && numberOf(file) > lastNumber,
     );
     return later.sort((a, b) => numberOf(a) - numberOf(b)).slice(0, 1);
   });
