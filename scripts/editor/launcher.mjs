@@ -51,6 +51,7 @@ async function launch() {
     runFolder,
     settings: { ...(request.tests && settingsForTests), ...settingsIn(request.userDataFolder) },
     forTests: true,
+    isLean: true,
     env: { LOG_LENS_TEST_OUTPUT: outputFile, LOG_LENS_TEST_ENTRY: request.tests ?? '' },
   });
   void server.exited.then(() => end(crashExitCode, 'The VS Code server ended.'));

@@ -7,6 +7,8 @@ import { editorSettings } from './settings.mjs';
 
 const startLimitMs = 60_000;
 const stopLimitMs = 3_000;
+const programmingTools =
+  /^(?:debug-|emmet|git|merge-conflict|ms-vscode\.|npm$|terminal-|(?:css|html|json|php|typescript)-language)/;
 
 /**
  * @typedef {object} RunningServer
@@ -38,6 +40,7 @@ const stopLimitMs = 3_000;
  *   off then
  * @param {string[]} [options.extensions] the extensions to install, as .vsix files or folders
  * @param {string[]} [options.builtIn] folders of extensions that are loaded as built-in
+ * @param {boolean} [options.isLean] leave out the built-in tools for programmers, which slow down each window
  * @param {Record<string, string>} [options.env] environment variables for the extension host
  * @returns {Promise<RunningServer>}
  */
@@ -50,6 +53,7 @@ export async function startServer(options) {
     forTests = false,
     extensions = [],
     builtIn = [],
+    isLean = false,
     env,
   } = options;
   const data = options.dataFolder ?? path.join(runFolder, 'data');
@@ -69,7 +73,7 @@ export async function startServer(options) {
       '--server-data-dir',
       data,
       '--builtin-extensions-dir',
-      linkBuiltInExtensions(server, runFolder, builtIn),
+      linkBuiltInExtensions(server, runFolder, builtIn, isLean),
     ],
     ...['--telemetry-level', 'off', '--accept-server-license-terms'],
     ...['--disable-getting-started-override', '--disable-update-check'],
@@ -168,14 +172,12 @@ function workbenchUrl(authority, token, { folder, workspace, payload = [] }) {
  * finds inside the extension under development. The server's cache is inside this project, so its themes must
  * appear to be elsewhere.
  */
-function linkBuiltInExtensions(server, runFolder, others) {
+function linkBuiltInExtensions(server, runFolder, others, isLean) {
   const folder = path.join(runFolder, 'built-in-extensions');
   fs.mkdirSync(folder);
   const builtInFolder = path.join(server.root, 'extensions');
-  for (const extension of [
-    ...fs.readdirSync(builtInFolder).map((name) => path.join(builtInFolder, name)),
-    ...others,
-  ]) {
+  const names = fs.readdirSync(builtInFolder).filter((name) => !(isLean && programmingTools.test(name)));
+  for (const extension of [...names.map((name) => path.join(builtInFolder, name)), ...others]) {
     fs.symlinkSync(extension, path.join(folder, path.basename(extension)));
   }
   return folder;

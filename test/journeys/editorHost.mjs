@@ -32,8 +32,20 @@ export async function startEditorHost({ latest = false, extension = projectRoot,
   };
   try {
     const installed = await ensureVsCodeServer(latest ? 'latest' : '1.100');
-    server = await startServer({ server: installed, runFolder, dataFolder, extensions: [extension], env });
-    context = (await openPage(runFolder)).context();
+    server = await startServer({
+      server: installed,
+      runFolder,
+      dataFolder,
+      extensions: [extension],
+      // The installed package runs beside all built-in extensions, as it does for users.
+      isLean: extension === projectRoot,
+      // Each of its processes would parse the certificates, and none needs them.
+      env: { NODE_EXTRA_CA_CERTS: undefined, ...env },
+    });
+    const firstPage = await openPage(runFolder);
+    context = firstPage.context();
+    // All pages of the server share a process. While this one is open, that keeps VS Code's compiled code.
+    await firstPage.goto(new URL('/version', server.urlFor({})).href);
   } catch (error) {
     await stop();
     throw error;
