@@ -26,12 +26,12 @@ export async function collectLogs({ context, dist }: Services): Promise<void> {
     await openFolder(context, folder, vscode.workspace.workspaceFolders !== undefined);
 }
 
-/** Shows the incidents when a collected folder is opened for the first time. */
+/** Shows the incidents when a collected folder is opened for the first time. An open log keeps the focus. */
 export async function showNewCollection(state: vscode.Memento): Promise<void> {
   if (state.get(CHECKED_KEY)) return;
   void state.update(CHECKED_KEY, true);
   const markers = await vscode.workspace.findFiles(COLLECTION_MARKER, null, 1);
-  if (markers.length > 0) await vscode.commands.executeCommand(SHOW_INCIDENTS);
+  if (markers.length > 0) await vscode.commands.executeCommand(SHOW_INCIDENTS, { preserveFocus: true });
 }
 
 async function explainTrust(): Promise<void> {

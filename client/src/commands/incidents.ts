@@ -10,9 +10,12 @@ import { correlateAndPick, correlateAroundThisLine } from './correlate.ts';
 import { type FindingRow, reportSubjectOf } from './saveReport.ts';
 
 /** Shows the Incidents view, also in a window where it is hidden because no log was found yet. */
-export async function showIncidents({ server }: Services): Promise<void> {
+export async function showIncidents(
+  { server }: Services,
+  options?: { readonly preserveFocus?: boolean },
+): Promise<void> {
   await sendOpenTabs(server);
-  await vscode.commands.executeCommand(`${INCIDENTS_VIEW}.focus`);
+  await vscode.commands.executeCommand(`${INCIDENTS_VIEW}.focus`, { preserveFocus: options?.preserveFocus });
 }
 
 /** Correlates around the cause of an incident or problem, or its first line of evidence. */
