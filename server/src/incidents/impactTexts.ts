@@ -221,13 +221,14 @@ export function recoveryImpact(
       };
 }
 
-/** Returns the pause with which an incident began, if the headline states its length. */
+/** Returns the pause with which an incident began, if the headline states its length and the server resumed. */
 function statedPauseOf(incident: DiagnosedIncident): Span | undefined {
   const { primary, outages, from, to } = incident;
   const { cause } = mainCauseOf(incident);
   const { pause } = cause;
-  const isStated = cause === primary.cause && cause.certainty === 'proven' && !cause.longerPause;
-  if (!pause || !isStated || outages.length > 1 || pause.to > to) return undefined;
+  const isStated = cause === primary.cause && cause.certainty !== 'possible' && !cause.longerPause;
+  const hasProcessEnded = cause.plannedRestart !== undefined;
+  if (!pause || !isStated || hasProcessEnded || outages.length > 1 || pause.to > to) return undefined;
   return Math.abs(pause.from - from) < MIN_NOTICEABLE_MS ? pause : undefined;
 }
 
