@@ -211,6 +211,13 @@ describe('the row that the pick selects', () => {
       assert.equal(initialRow([rowOf('state'), ...rows.slice(index).reverse()], answerWith({})), row);
   });
 
+  it('is a line of another log rather than an earlier one of the starting log', () => {
+    const own = { key: 'own', uri: 'file:///app.log', location: { line: 1 } };
+    const other = { key: 'other', uri: 'file:///zk-1/zookeeper.log', location: { line: 7 } };
+    assert.equal(initialRow([own, other], answerWith({})), other);
+    assert.equal(initialRow([own], answerWith({})), own);
+  });
+
   it('is not a command that came after the first warnings, unless those are long past', () => {
     const bestWithWarningAt = (deltaMs: number): string | undefined => {
       const lines = [

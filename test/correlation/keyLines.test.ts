@@ -178,6 +178,11 @@ describe('the message in a row of the quick pick', () => {
     );
   });
 
+  it("leaves out another program's thread and logger", () => {
+    const text = '7 --- [ain-EventThread] o.a.c.f.state.ConnectionStateManager     : State change: LOST';
+    assert.equal(shortMessage({ text }), 'State change: LOST');
+  });
+
   it('keeps the case of a name from the log', () => {
     const line = { text: 'Slow call', brief: 'waitTime 6 → 900' };
     assert.equal(shortMessage({ ...line, isUnusual: true }), 'waitTime 6 → 900 · Slow call');

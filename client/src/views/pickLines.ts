@@ -9,6 +9,7 @@ import {
   type LogHits,
   type LogRow,
   type ServerRow,
+  withoutHeader,
 } from '#protocol';
 import { findCopies } from '../correlation/copies.ts';
 import { ASK_KEY, changesFold, offersAssistant } from './pickOffers.ts';
@@ -179,18 +180,16 @@ const PACKET_ENDPOINTS = /^\S+ \(([^)]+)\) > \S+ \(([^)]+)\)/;
 const MAX_BEFORE_EXCEPTION = 36;
 
 /**
- * Shortens a line's message for a narrow row. It puts the explanation (`brief`) first, drops Java packages,
- * and replaces socket addresses with server names.
+ * Shortens a line's message for a narrow row. It puts the explanation (`brief`) first, drops the thread, the logger
+ * and Java packages, and replaces socket addresses with server names.
  */
 export function shortMessage({
   brief,
   isUnusual,
   ...line
 }: Pick<ListedLine, 'text' | 'named' | 'brief' | 'isUnusual'>): string {
-  const parts = displayText(line)
-    .replace(PACKET_ENDPOINTS, '$1 > $2')
-    .replaceAll(EXCEPTION_PACKAGE, '')
-    .split(' · ');
+  const text = isUnusual ? displayText(line) : withoutHeader(displayText(line));
+  const parts = text.replace(PACKET_ENDPOINTS, '$1 > $2').replaceAll(EXCEPTION_PACKAGE, '').split(' · ');
   const [first = '', exception = '', ...rest] = parts;
   const isExceptionCutOff =
     first.length > MAX_BEFORE_EXCEPTION && /^[\w$]+(?:Exception|Error)\b/.test(exception);
@@ -218,8 +217,8 @@ export interface RankedRow {
 
 /**
  * Returns the row to select first: the named action, the cause, or without a finding the best unusual row. Then come
- * other lines, the row that leads to the explanation, the quiet logs, and last an assistant. It is never the
- * starting line.
+ * lines of other logs, those of the starting log, the row that leads to the explanation, the quiet logs, and last an
+ * assistant. It is never the starting line.
  *
  * If only open tabs were searched, the row is in one of them. Until the key lines are known, a row with a remark,
  * such as a pause at that time, comes before other lines.
@@ -240,6 +239,7 @@ export function initialRow<Row extends RankedRow>(
     withRole('cause') ??
     withRole('best unusual') ??
     (highlights ? undefined : targets.find(({ remark }) => remark !== undefined)) ??
+    targets.find(({ role, uri }) => role === undefined && uri !== pivot.uri) ??
     withRole(undefined) ??
     rows.find(({ key, command }) => key === 'incident' && command) ??
     withRole('late unusual') ??
