@@ -10,6 +10,8 @@ import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import type { Finding } from '../../rule.ts';
 
+const STANDARD_MTU = 1500;
+
 export const figureOf = (way: Direction | undefined, name: string): number | undefined =>
   way?.figures.find((figure) => figure.name === name)?.value;
 
@@ -21,7 +23,9 @@ export async function pingMeasuredSize(
   cluster: Cluster,
 ): Promise<Steps> {
   const way = (await trafficOf(outage, cluster))?.directions.find((direction) => direction.from === from);
-  const bytes = figureOf(way, way?.sign === 'only-large' ? 'smallestLostBytes' : 'Mss');
+  const lostBytes = figureOf(way, 'smallestLostBytes');
+  const areAllJumbo = lostBytes !== undefined && lostBytes > STANDARD_MTU;
+  const bytes = way?.sign === 'only-large' || areAllJumbo ? lostBytes : figureOf(way, 'Mss');
   return pingLargePackets(from, to, cluster, bytes);
 }
 
