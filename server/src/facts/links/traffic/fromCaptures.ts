@@ -134,8 +134,9 @@ function lost(way: Way, back: Way): Reading | undefined {
   if (stuck.length < 2 && !isLossy) return undefined;
   const { largestArrived, smallestLost } = sizesOf(way);
   const [arrivedBytes, lostBytes] = [largestArrived?.bytes ?? Infinity, smallestLost?.bytes ?? 0];
-  const between = { from: missing[0]?.at ?? NaN, to: missing.at(-1)?.at ?? NaN };
-  return lostBytes > Math.max(MIN_MSS, arrivedBytes) && arrivalsOf(counted).filter(isIn(between)).length >= 2
+  const meanwhile = arrivalsBetweenLosses(way);
+  const smallOnesPassed = meanwhile.length >= 2 && meanwhile.every(({ bytes }) => bytes < lostBytes);
+  return lostBytes > Math.max(MIN_MSS, arrivedBytes) && smallOnesPassed
     ? {
         outcome: 'lost',
         sign: 'only-large',
@@ -143,6 +144,15 @@ function lost(way: Way, back: Way): Reading | undefined {
         at: smallestLost,
       }
     : { outcome: 'lost', text: countText(counted), at: stuck[1] ?? missing[0] };
+}
+
+/** A stalled sender has few small packets, so its unanswered retransmissions after the timeout count as losses too. */
+function arrivalsBetweenLosses({ flow: { stall, retransmissions }, transits, counted }: Way): Packet[] {
+  const unacknowledged = retransmissions.filter(({ at }) => stall && at < stall.to - ACK_MS);
+  const missing = missingOf(counted);
+  const last = maxBy([...missing, ...unacknowledged], ({ at }) => at);
+  if (!missing[0] || !last) return [];
+  return arrivalsOf(transits).filter(isIn({ from: missing[0].at, to: last.at }));
 }
 
 /** A capture sees a packet before the firewall does, so only an ACK shows that the host accepted it. */
