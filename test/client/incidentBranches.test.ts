@@ -14,6 +14,7 @@ import { subjectOf } from '../../client/src/views/page/subjects.ts';
 import { describedBy, withHeadline } from '../../server/src/incidents/statements.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../server/src/protocol/incidents.ts';
 import { type PageTarget, pageTargetOf } from '../../server/src/protocol/page.ts';
+import { countedTitle, titleFrom } from '../../server/src/protocol/title.ts';
 import { inChinese } from '../support/inChinese.ts';
 
 const at = (time: string): number => Date.parse(`2023-10-25T${time}+08:00`);
@@ -22,6 +23,7 @@ const log = 'file:///logs/zk-9/zookeeper.log';
 const pause: Incident = {
   findingType: 'incident',
   label: 'Full GC',
+  fullLabel: 'Full GC 12.9 s',
   subject: 'server 8',
   from: at('14:17:38.214'),
   to: at('14:17:51.281'),
@@ -121,7 +123,7 @@ describe('the rows of the Incidents view', () => {
       cause: pause.cause,
       incidents: [0, 2, 3],
       example: 0,
-      title: 'Full GC · server 8 · 3×',
+      ...countedTitle('Full GC', 'server 8', 3),
       words: '',
       inCommon: [],
       ruledOut: [],
@@ -211,9 +213,12 @@ describe('the rows of the Incidents view', () => {
 
   it('begin with who failed, and come before what is incomplete', () => {
     const problems = [
-      { title: 'Client frozen · shop · session expired', subject: 'shop' },
-      { title: 'Client and server frozen · shop', subject: 'shop' },
-      { title: 'Data lost · 2 servers', subject: '2 servers', myids: [1, 3] },
+      {
+        ...titleFrom('Client frozen, session expired', 'shop'),
+        titleParts: { rest: 'Client frozen · session expired' },
+      },
+      titleFrom('Client and server frozen', 'shop'),
+      { ...titleFrom('Data lost', '2 servers'), myids: [1, 3] },
     ].map((title) => ({ ...title, from: pause.from, undated: true }) as Problem);
     assert.deepEqual(rowsOf({ ...answer, problems, omissions: ['A log was cut.'] }).slice(2, 6), [
       'shop · Frozen · session expired',

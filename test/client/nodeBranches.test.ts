@@ -100,7 +100,8 @@ describe('the rows of the Nodes view', () => {
       ...emptyAnswer,
       others: ['file:///x.log'],
       pending: ['file:///y.log'],
-      notes: ['a', 'b'],
+      notes: ['a', 'how to assign x.log', 'b'],
+      assignmentNotes: ['how to assign x.log'],
       unread: [{ uri: 'file:///z.log', reason: 'its lines have no dates' }],
     });
     assert.deepEqual(rows, ['others', '  unassigned file:///x.log', 'reading', 'note', 'note', 'unread']);

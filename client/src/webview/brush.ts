@@ -1,4 +1,4 @@
-import { visibleText } from '#protocol';
+import { truncated, visibleText } from '#protocol';
 import { countPerPixel } from './counts.ts';
 import { type Extent, MARK_WIDTH, msPerPixel, plotLeft, plotWidth, type Viewport } from './layout.ts';
 import type { Theme } from './theme.ts';
@@ -27,7 +27,7 @@ export function truncateToFit(context: CanvasRenderingContext2D, fullText: strin
   const fullWidth = context.measureText(text).width;
   if (fullWidth <= width) return text;
   for (let length = Math.floor((text.length * width) / fullWidth); length > 2; length--) {
-    const shortened = `${text.slice(0, length)}…`;
+    const shortened = truncated(text, length);
     if (context.measureText(shortened).width <= width) return shortened;
   }
   return '';

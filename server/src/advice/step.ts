@@ -84,4 +84,4 @@ export const presentSentences = (all: Sentences): string[] => all.flatMap((sente
 
 /** Joins sentences, and leaves out those that do not apply. */
 export const sentences = (...all: Sentences): string =>
-  all.reduce<string>((text, next) => (next ? (text === '' ? next : t('{0} {1}', text, next)) : text), '');
+  presentSentences(all).reduce((text, next) => (text === '' ? next : t('{0} {1}', text, next)), '');

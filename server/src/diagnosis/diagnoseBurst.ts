@@ -3,13 +3,15 @@ import type { Cluster } from '../facts/cluster.ts';
 import type { BurstOrigin } from '../facts/sessions/burstOrigins.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
 import type { ExpiryBurst } from '../facts/sessions/expiries.ts';
+import { overlapMs } from '../log/instant.ts';
+import { SAME_EVENT_MS } from '../log/tolerances.ts';
 import { diagnoseDisruption } from './diagnose.ts';
 import { hedged, withAssumption } from './hedge.ts';
 import type { Diagnosed, Finding, SessionFinding } from './rule.ts';
 import { clientsSilent, describeSilence } from './rules/clients/clientsSilent.ts';
 import { describeFreeze, frozen } from './rules/pauses/frozen.ts';
 import { describeGcPause, gcPause } from './rules/pauses/gcPause.ts';
-import { isOnlySymptom } from './traits.ts';
+import { isClientPause, isOnlySymptom } from './traits.ts';
 
 /** A few sessions may expire at the same time for reasons of their own. */
 const MIN_AGREEING_SHARE = 2 / 3;
@@ -48,7 +50,17 @@ export async function diagnoseBurst(
 function haveSameCause(a: DiagnosedSession, b: DiagnosedSession): boolean {
   if (a.cause.id !== b.cause.id || a.cause.servers[0] !== b.cause.servers[0]) return false;
   // Each session of a client measures its pause a little differently.
-  return a.cause.text === b.cause.text || (a.client !== undefined && a.client === b.client);
+  if (a.client !== undefined && a.client === b.client) return true;
+  if (a.cause.variant !== b.cause.variant || a.cause.certainty !== b.cause.certainty) return false;
+  return isSameEvent(a.cause, b.cause);
+}
+
+/** Whether two findings of one rule are about the same pause, if they are about one. */
+function isSameEvent(a: Diagnosed<SessionFinding>, b: Diagnosed<SessionFinding>): boolean {
+  if (a.pause && b.pause) return overlapMs(a.pause, b.pause) >= 0;
+  if (a.pause ?? b.pause) return false;
+  if (!isClientPause(a)) return true;
+  return a.since !== undefined && b.since !== undefined && Math.abs(a.since - b.since) <= SAME_EVENT_MS;
 }
 
 /** A server's pause becomes an incident of that server, with the cause that it has in an outage. */

@@ -8,6 +8,7 @@ import { processIn } from '../facts/roles/inferredRoles.ts';
 import type { Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
+import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { MIN_NOTICEABLE_MS, formatBounds, durationBounds } from './boundTexts.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
@@ -95,8 +96,12 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
   if (voters <= 1) return undefined;
   return incident.isQuorumLostLater
     ? { short: t('quorum kept at first'), sentence: t('ZooKeeper kept its quorum at first.') }
-    : { short: t('quorum kept'), sentence: t('ZooKeeper kept its quorum.'), writes: 'yes' };
+    : { short: t('quorum kept'), sentence: keptQuorumText(), writes: 'yes' };
 }
+
+/** States that writes were possible throughout. `role` is that of the server that shows it. */
+export const keptQuorumText = (role?: RolePeriod['role']): string =>
+  role === 'standalone' ? t('The standalone ZooKeeper server was running.') : t('ZooKeeper kept its quorum.');
 
 /** Leaves out the sentence about the quorum where it adds nothing, and a length that it or the headline states too. */
 export function withoutRedundant(

@@ -7,7 +7,7 @@ import type { KnownBug } from './knownBug.ts';
 import type { LineLocation } from './lineLocation.ts';
 import type { LogExtent, LogLineCount } from './logLines.ts';
 import type { Description, Statement } from './statements.ts';
-import type { Title } from './title.ts';
+import type { Title, TitleParts } from './title.ts';
 import type { WithTraffic } from './traffic.ts';
 import type { UnreadFile } from './unread.ts';
 import type { UnusualRow } from './unusual.ts';
@@ -15,6 +15,7 @@ import type { UnusualRow } from './unusual.ts';
 export type * from './cause.ts';
 export type * from './findingVerdict.ts';
 export * from './statements.ts';
+export type * from './title.ts';
 export * from './traffic.ts';
 export type { Change, IncidentLine, KnownBug, LineLocation, Verdict };
 
@@ -111,6 +112,8 @@ export interface SummaryEntry {
   statements: readonly Statement[];
   /** For dropouts with several causes: `Dropped out · server 6 · 5×`. */
   title?: string;
+  /** Not part of the terminal's JSON. */
+  titleParts?: TitleParts;
   cause: IncidentCause;
   harm: Harm;
   /** Indexes into the answer's `incidents`. Empty for a problem. */
@@ -141,6 +144,8 @@ export interface Recurrence {
   example: number;
   /** A short label, cause first: `Full GC · server 8 · 7×`. */
   title: string;
+  /** Not part of the terminal's JSON. */
+  titleParts?: TitleParts;
   /** `Server 8 froze 7 times, for 11 to 15 s, about every 80 s. ZooKeeper kept its quorum.` */
   words: string;
   sentences: string[];

@@ -19,6 +19,8 @@ export interface NodesAnswer {
   others: string[];
   /** Sentences that say what is unknown, and why. */
   notes: string[];
+  /** Those of `notes` that say how to assign `others`. Not part of the terminal's JSON. */
+  assignmentNotes?: string[];
   /** Files that look like logs, archives or supported data but were not read. */
   unread: UnreadFile[];
   /**

@@ -10,6 +10,15 @@ export interface Title {
   subject?: string;
   /** The servers that `subject` only counts. */
   myids?: number[];
+  /** Present if the title goes on after its subject. Not part of the terminal's JSON. */
+  titleParts?: TitleParts;
+}
+
+/** A title in two parts, for a view that begins with whom it concerns. */
+export interface TitleParts {
+  subject?: string | undefined;
+  /** The title without its subject: `Full GC · 7×`. */
+  rest: string;
 }
 
 /** Joins a cause and whom it concerns into a title. */
@@ -18,6 +27,16 @@ export const titleFrom = (label: string, subject?: string, fullLabel = label): T
   label,
   ...(fullLabel !== label && { fullLabel }),
   ...(subject && { subject }),
+});
+
+/** Makes the title of a finding that recurs: `Full GC · server 8 · 7×`. */
+export const countedTitle = (
+  label: string,
+  subject: string | undefined,
+  count: number,
+): Pick<Title, 'title' | 'titleParts'> => ({
+  title: `${titleFrom(label, subject).title} · ${count}×`,
+  titleParts: { subject, rest: `${label} · ${count}×` },
 });
 
 /** Copies the title and its parts out of a finding. */

@@ -10,6 +10,7 @@ import {
   otherNotes,
   type PageTarget,
   type Problem,
+  type TitleParts,
 } from '#protocol';
 
 /** How the view formats times: in one time zone, and with the date if the logs span several days. */
@@ -22,6 +23,7 @@ export interface TimeFormat {
 /** Incidents that share a row: an entry of the summary, or a recurrence. */
 interface IncidentGroup {
   readonly title: string;
+  readonly titleParts?: TitleParts;
   readonly words: string;
   readonly incidents: readonly number[];
 }

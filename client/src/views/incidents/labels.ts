@@ -5,6 +5,8 @@ import {
   type Incident,
   type IncidentsAnswer,
   type Outage,
+  type Title,
+  type TitleParts,
   dayText,
   offsetText,
   serverCountText,
@@ -101,12 +103,10 @@ const stoppedWrites = ({ writesStopped, noWrites, noWritesMs }: Incident): boole
 
 /** Says who failed and why, which is what a narrow side bar has room for: `server 4 · Full GC 15.7 s`. */
 export function findingLabel(row: FindingBranch): string {
-  if (row.kind === 'problem') return nameFirst(row.problem);
-  if (row.kind === 'incident') return nameFirst(row.incident);
-  const { title } = row.recurrence;
-  // The title of a group has its servers between the cause and the count.
-  const [subject = ''] = title.split(' · ').slice(1, -1);
-  return nameFirst({ title, subject });
+  if (row.kind === 'problem') return nameFirst(partsOf(row.problem));
+  if (row.kind === 'incident') return nameFirst(partsOf(row.incident));
+  const { title, titleParts = { rest: title } } = row.recurrence;
+  return nameFirst(titleParts);
 }
 
 /** Formats what follows the label: `13:03:52 · No writes`, or `22:41:30 to 22:49:02` for a group. */
@@ -141,15 +141,18 @@ const joinParts = (...parts: readonly (string | false | undefined)[]): string =>
 
 const MAX_NAMED_SERVERS = 3;
 
+/** Returns the parts of a title. A few servers are named, where the title only counts them. */
+function partsOf({ title, label, fullLabel = label, subject, myids, titleParts }: Title): TitleParts {
+  const rest = titleParts?.rest ?? (subject ? fullLabel : title);
+  const isFew = myids !== undefined && myids.length <= MAX_NAMED_SERVERS;
+  return { subject: isFew ? t('servers {0}', myids.join(t(', '))) : subject, rest };
+}
+
 /** Begins a title with who failed, which a narrow side bar would cut off. After a name, "Client" only takes room. */
-function nameFirst({ title, subject, myids }: Pick<Incident, 'title' | 'subject' | 'myids'>): string {
-  const name = myids && myids.length <= MAX_NAMED_SERVERS ? t('servers {0}', myids.join(t(', '))) : subject;
-  const cause = subject
-    ? title
-        .replace(` · ${subject}`, '')
-        .replace(/^Client (?!and )(.)/, (_, first: string) => first.toUpperCase())
-    : title;
-  return joinParts(name, cause);
+function nameFirst({ subject, rest }: TitleParts): string {
+  if (!subject) return rest;
+  const cause = rest.replace(/^Client (?!and )(.)/, (_, first: string) => first.toUpperCase());
+  return joinParts(subject, cause);
 }
 
 /** Formats `Heap doubled: did not end it`. */

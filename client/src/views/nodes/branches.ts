@@ -101,7 +101,7 @@ const ensembleRows = ({ name, cluster, nodes }: EnsembleNodes): NodeBranch[] => 
 ];
 
 function rootRows(answer: NodesAnswer): NodeBranch[] {
-  const { others, pending, notes, unread } = answer;
+  const { others, pending, notes, assignmentNotes = [], unread } = answer;
   return [
     ...byEnsemble(answer).flatMap((ensemble): NodeBranch[] =>
       ensemble.name === undefined ? ensembleRows(ensemble) : [{ kind: 'ensemble', ensemble }],
@@ -109,7 +109,9 @@ function rootRows(answer: NodesAnswer): NodeBranch[] {
     ...(others.length > 0 ? [{ kind: 'others', uris: others } as const] : []),
     ...(pending.length > 0 ? [{ kind: 'reading', count: pending.length } as const] : []),
     // The rows under `others` replace the notes on how to assign those logs.
-    ...notes.filter((text) => !text.includes('--assign')).map((text): NodeBranch => ({ kind: 'note', text })),
+    ...notes
+      .filter((text) => !assignmentNotes.includes(text))
+      .map((text): NodeBranch => ({ kind: 'note', text })),
     ...(unread.length > 0 ? [{ kind: 'unread', text: unreadText(unread) } as const] : []),
   ];
 }
@@ -124,12 +126,12 @@ function serverRows(node: Node): NodeBranch[] {
 }
 
 const factRows = (node: Node): NodeBranch[] =>
-  truncated(factsOf(node.evidence).map((fact): NodeBranch => ({ kind: 'fact', fact })));
+  withRowLimit(factsOf(node.evidence).map((fact): NodeBranch => ({ kind: 'fact', fact })));
 
 function periodRows({ stretches }: ClusterHistory): NodeBranch[] {
   const isOneDay = commonStartDay(stretches) !== undefined;
   const firstLeaderIndex = stretches.findIndex(({ state }) => state === 'led');
-  return truncated(
+  return withRowLimit(
     stretches.map((period, index): NodeBranch => ({
       kind: 'period',
       period,
@@ -139,7 +141,7 @@ function periodRows({ stretches }: ClusterHistory): NodeBranch[] {
   );
 }
 
-function truncated(rows: NodeBranch[]): NodeBranch[] {
+function withRowLimit(rows: NodeBranch[]): NodeBranch[] {
   const more = rows.length - MAX_ROWS;
   return more > 0 ? [...rows.slice(0, MAX_ROWS), { kind: 'note', text: t('and {0} more', more) }] : rows;
 }

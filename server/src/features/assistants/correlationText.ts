@@ -10,6 +10,7 @@ import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import { hostChangesText } from '../../protocol/hostChanges.ts';
 import { nodeLabel } from '../../protocol/member.ts';
 import { formatDelta } from '../../protocol/spans.ts';
+import { truncated } from '../../protocol/truncated.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { hostChangeNotes, hostChangeRows } from '../correlate/hostChanges.ts';
 import { lineBlocks, serverBlocks } from '../correlate/rowBlocks.ts';
@@ -103,8 +104,9 @@ export const firstThatFit = (
     .sort((a, b) => a.at - b.at)
     .map(({ text }) => text);
 
+/** The ellipsis counts towards the length. */
 const cut = (text: string, maxLength: number): string =>
-  text.length > maxLength ? `${text.slice(0, maxLength - 1)}…` : text;
+  text.length > maxLength ? truncated(text, maxLength - 1) : text;
 
 /** Joins a header and the rows that fit, and counts the rest. The first row may add half of `maxLength`. */
 export const fitted = (

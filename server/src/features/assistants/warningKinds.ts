@@ -11,6 +11,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import { isWarning } from '../../log/record.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -20,7 +21,6 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { AFTER_MS } from '../correlate/hostChanges.ts';
 import { serverOf } from '../merge/sources.ts';
 import { maskerOf } from '../text/masker.ts';
-import { shortened } from '../text/shortened.ts';
 import { countLogsBefore } from '../unusual/countLogs.ts';
 import { traitsOf } from '../unusual/messageTraits.ts';
 
@@ -112,9 +112,12 @@ async function describe({ occurrences, nearest, message }: Kind, snapshot: Snaps
         )
       : [];
   const [whole = ''] = (record?.message ?? message.template.text).trim().split('\n', 1);
-  const text = shortened(shortMessage(mask(whole)), MAX_MESSAGE_LENGTH);
+  const text = truncatedToWidth(shortMessage(mask(whole)), MAX_MESSAGE_LENGTH);
   const lastCause = trace.findLast((row) => row.search(EXCEPTION) >= 0 && !SUPPRESSED.test(row)) ?? '';
-  const exception = shortened(mask(lastCause).match(EXCEPTION)?.at(-1)?.trim() ?? '', MAX_EXCEPTION_LENGTH);
+  const exception = truncatedToWidth(
+    mask(lastCause).match(EXCEPTION)?.at(-1)?.trim() ?? '',
+    MAX_EXCEPTION_LENGTH,
+  );
   const logs = [...new Set(occurrences.map(({ dated }) => dated))];
   const serverIn = (dated: DatedLog): RosterNode | undefined =>
     isFromOtherProgram(dated.log) ? undefined : serverOf(dated, snapshot);

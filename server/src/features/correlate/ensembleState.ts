@@ -7,6 +7,7 @@ import { isOnlyGcLogs } from '../../facts/pauses/gcOnlyServers.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
 import { witnessesAt } from '../../facts/sessions/witnesses.ts';
 import { majorityWriteIn } from '../../facts/storage/writes.ts';
+import { keptQuorumText } from '../../incidents/impactTexts.ts';
 import { witnessSentences } from '../../incidents/witnessTexts.ts';
 import { instant, type Span } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
@@ -152,9 +153,7 @@ function servingState(
   if (witness?.period?.role === 'standalone')
     return stateOf(
       'yes',
-      isKept
-        ? t('The standalone ZooKeeper server was running.')
-        : t('The standalone ZooKeeper server was running at this time.'),
+      isKept ? keptQuorumText('standalone') : t('The standalone ZooKeeper server was running at this time.'),
       [],
       at,
     );
@@ -174,7 +173,7 @@ function servingState(
   const isComplete = servings.length > 1 && out.length + unknown.length === 0;
   return stateOf(
     'yes',
-    isKept ? t('ZooKeeper kept its quorum.') : t('ZooKeeper had a quorum at this time.'),
+    isKept ? keptQuorumText() : t('ZooKeeper had a quorum at this time.'),
     [
       isComplete && t('{0} servers were available.', servings.length),
       !isNamedByFinding && t('Out around this time: {0}.', formatServerList(out)),

@@ -13,13 +13,13 @@ import {
   unreadChangesText,
   changeTimeText,
 } from '../../protocol/hostChanges.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Cell, OutputBlock } from '../render/blocks.ts';
 import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 import { maskerOf } from '../text/masker.ts';
-import { shortened } from '../text/shortened.ts';
 import { lineOfAction } from '../verdict/precedingActions.ts';
 import { reportedChanges } from './reportRows.ts';
 
@@ -52,7 +52,10 @@ export async function hostChangesAround(
       instant,
       hosts,
       source: formatNameList(hosts, MAX_NAMED_HOSTS),
-      text: shortened(isUpgrade(runs[0]) ? `${by}: ${what}` : shortMessage(mask(message)), MAX_TEXT_LENGTH),
+      text: truncatedToWidth(
+        isUpgrade(runs[0]) ? `${by}: ${what}` : shortMessage(mask(message)),
+        MAX_TEXT_LENGTH,
+      ),
       count: runs.length,
       rank,
       lines: onEachHost

@@ -17,6 +17,7 @@ import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { HostChange } from '../../protocol/hostChanges.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -24,7 +25,6 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { eventText } from '../../zookeeper/kubernetes/output.ts';
 import { workloadOf } from '../../zookeeper/kubernetes/podNames.ts';
 import { type Masker, maskerOf } from '../text/masker.ts';
-import { shortened } from '../text/shortened.ts';
 import { lineOfReport } from '../verdict/precedingReports.ts';
 
 /** Other workloads get few rows, however many events they have. */
@@ -63,7 +63,7 @@ function rowOf(group: readonly Report[], mask: Masker): HostChange {
     hosts,
     // The names of pods are long, and would leave no room for the text.
     source: hosts[1] ? t('{0} and {1} more', objectOf(nearest), hosts.length - 1) : objectOf(nearest),
-    text: shortened(mask(eventText(nearest.event)), MAX_TEXT_LENGTH),
+    text: truncatedToWidth(mask(eventText(nearest.event)), MAX_TEXT_LENGTH),
     count: [...new Set(group.map(({ event }) => event))].reduce((sum, { count }) => sum + count, 0),
     lines: ofEach.slice(0, MAX_LINES).map((report) => lineOfReport(report, mask)),
   };

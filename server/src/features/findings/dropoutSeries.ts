@@ -2,6 +2,7 @@ import { t } from '#translate';
 import { capitalised } from '../../facts/names.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { Incident } from '../../protocol/incidents.ts';
+import { countedTitle, type Title } from '../../protocol/title.ts';
 import { causeSentences } from './causeTexts.ts';
 import { countDropouts, isDropout } from './harm.ts';
 import { aggravationOf, aggravationText } from './recurrenceTexts.ts';
@@ -30,8 +31,7 @@ export function findDropoutSeries(all: readonly Incident[]): Incident[][] {
 }
 
 /** Describes a series: its total and its causes. */
-export function seriesTexts(incidents: readonly Incident[]): {
-  title: string;
+export function seriesTexts(incidents: readonly Incident[]): Pick<Title, 'title' | 'titleParts'> & {
   sentences: (string | false | undefined)[];
 } {
   const common = commonServersOf(incidents);
@@ -39,7 +39,7 @@ export function seriesTexts(incidents: readonly Incident[]): {
   const servers = formatServers(common.length > 0 ? common : incidents.flatMap(failedServersOf));
   const total = t('{0} dropped out {1} times', capitalised(servers), count);
   return {
-    title: [t('Dropped out'), servers, `${count}×`].join(' · '),
+    ...countedTitle(t('Dropped out'), servers, count),
     sentences: [
       t('{0}.', common.length > 0 ? total : t('{0} in total', total)),
       ...causeSentences(incidents),

@@ -5,10 +5,12 @@ import type { Server } from '../../facts/cluster.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import { regularIntervalMs } from '../../facts/recurring/rhythm.ts';
 import { MIN_NOTICEABLE_MS } from '../../incidents/boundTexts.ts';
+import { keptQuorumText } from '../../incidents/impactTexts.ts';
 import { asStatements, distinctStatements } from '../../incidents/statements.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentCause, Recurrence, ServerName } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import { countedTitle } from '../../protocol/title.ts';
 import { affectedClientsTexts } from './affectedClients.ts';
 import { causeSentences, faultsOf } from './causeTexts.ts';
 import { expiredSessionsText } from './clientImpact.ts';
@@ -42,7 +44,7 @@ export interface RepeatedIncidents {
 
 export function recurrenceTexts(
   repeats: RepeatedIncidents,
-): Pick<Recurrence, 'findingType' | 'label' | 'title' | 'words' | 'sentences' | 'statements'> {
+): Pick<Recurrence, 'findingType' | 'label' | 'title' | 'titleParts' | 'words' | 'sentences' | 'statements'> {
   const {
     incidents,
     example,
@@ -147,7 +149,7 @@ export function recurrenceTexts(
   return {
     findingType: 'recurrence',
     label,
-    title: [label, kind !== 'sessions-expired' && server, `${listed}×`].filter(Boolean).join(' · '),
+    ...countedTitle(label, kind === 'sessions-expired' ? undefined : server, listed),
     ...sentenceFields(statements.map(({ text }) => text)),
     statements,
   };
@@ -255,7 +257,7 @@ export function impactSentences(
   return [
     incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
     blocking.length > 0 && noWritesText(blocking, mayBeMore, total),
-    incidents.every(({ quorumKept }) => quorumKept) && t('ZooKeeper kept its quorum.'),
+    incidents.every(({ quorumKept }) => quorumKept) && keptQuorumText(),
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),
     incidents.flatMap((incident) => {

@@ -248,7 +248,7 @@ function seriesCandidate(
   const { entry, rank } = main;
   const known = causes.toSorted(byHarm).find((other) => !isUnknownCause(other.entry.cause));
   const sharedCause = commonServersOf(incidents).length === 0 && aggravationOf(incidents);
-  const { title, sentences } = seriesTexts(incidents);
+  const { sentences, ...title } = seriesTexts(incidents);
   // One unexplained dropout does not hide the advice for the others.
   const advised = isLasting(entry) || entry.incidents.length > 1 ? entry : (known?.entry ?? entry);
   // What is not over comes first. A recurrence would begin with a second total.
@@ -259,7 +259,7 @@ function seriesCandidate(
   return {
     entry: {
       ...advised,
-      title,
+      ...title,
       ...entryFields(
         isLasting(entry)
           ? [...lasting, ...asStatements('detail', ...sentences)]

@@ -1,6 +1,6 @@
 import { textWidth } from '../../protocol/textWidth.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { card } from '../text/markdown.ts';
-import { shortened } from '../text/shortened.ts';
 
 /**
  * Options for a hover of limited size. Used for VS Code, whose hover is 750 × 250 px and scrolls beyond that.
@@ -60,7 +60,7 @@ const REDUCTIONS: readonly ((content: Card) => Card | undefined)[] = [
 ];
 
 function fitToPopup(fullCard: Card): Card {
-  let content: Card = { ...fullCard, title: shortened(fullCard.title, COLUMNS) };
+  let content: Card = { ...fullCard, title: truncatedToWidth(fullCard.title, COLUMNS) };
   for (const reduce of REDUCTIONS) {
     while (heightOf(content) > MAX_HEIGHT_PX) {
       const smaller = reduce(content);
@@ -91,7 +91,7 @@ const lineCountOf = (text: string, columns: number): number =>
   Math.max(1, Math.ceil(widthOf(text) / columns));
 
 const truncate = (text: string, columns: number): string =>
-  shortened(text, Math.floor((columns * textWidth(text)) / widthOf(text)));
+  truncatedToWidth(text, Math.floor((columns * textWidth(text)) / widthOf(text)));
 
 const valueColumns = (rows: readonly PopupRow[]): number =>
   COLUMNS - 2 - Math.min(MAX_LABEL_COLUMNS, Math.max(0, ...rows.map(([label]) => widthOf(label))));

@@ -1,12 +1,12 @@
 import { t } from '#translate';
 import type { Clock } from '../../log/clock.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { decodedParts, decodedTitle, hashWarning } from '../sessions/decodedId.ts';
 import { sessionAnswer } from '../sessions/session.ts';
 import { endingStepOf, outcomeLine, znodeText } from '../sessions/sessionOutcome.ts';
 import { card, escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
-import { shortened } from '../text/shortened.ts';
 import type { HoverContext, HoverSessions } from './context.ts';
 
 /** The maximum width in columns of a host's name, and of its address. */
@@ -54,8 +54,8 @@ export function explainSession(id: bigint, position: IdPosition, context: Sessio
     .filter(Boolean)
     .join(' · ');
   const summary = [
-    outcome && shortened(outcome, MAX_OUTCOME_WIDTH),
-    shortened(activity, MAX_OUTCOME_WIDTH / 2),
+    outcome && truncatedToWidth(outcome, MAX_OUTCOME_WIDTH),
+    truncatedToWidth(activity, MAX_OUTCOME_WIDTH / 2),
     hashWarning(answer),
     readingStatus(sessions),
   ];

@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import { sentences } from '../../advice/step.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { exceptionTexts } from '../../zookeeper/exceptions/readException.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { textOfRecord } from '../../facts/evidence.ts';
@@ -11,7 +12,6 @@ import { listsBy, only } from '../../log/listsBy.ts';
 import { isWarning, type LogRecord, weightOf } from '../../log/record.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
-import { shortened } from '../text/shortened.ts';
 
 const MAX_NOTES = 5;
 const MAX_QUOTE_LENGTH = 100;
@@ -87,7 +87,7 @@ export const isError = ({ level }: LogRecord): boolean => weightOf(level) >= wei
 const unknownMeaning = (): string => t('This message is not known, so it may or may not matter.');
 
 const quoteOf = (record: ExcerptRecord): string =>
-  quoteLog(shortened(textOfRecord(record), MAX_QUOTE_LENGTH));
+  quoteLog(truncatedToWidth(textOfRecord(record), MAX_QUOTE_LENGTH));
 
 /** Returns the records of a server. `lastPass.ts` explains those of other programs. */
 const recordsToExplain = ({ server, records }: Excerpt): readonly ExcerptRecord[] => (server ? records : []);

@@ -302,7 +302,7 @@ export async function toProtocolProblem(
   const [first = '', ...rest] = presentSentences(problem.sentences);
   const isNamed = client !== undefined && isWorthNaming(client, cluster);
   const all = presentSentences([
-    isNamed && !first.includes(client.name) ? withClientName(first, client.name) : first,
+    isNamed ? withClientName(first, client.name) : first,
     ...rest,
     problem.repair?.text,
     !isNamed && whichClientText(client, cluster),

@@ -4,8 +4,8 @@ import type { NotesLead } from '../../protocol/notes.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { isLog } from '../../files/logFile.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { shortened } from '../text/shortened.ts';
 import { type NotesAccess, notesText } from './notedLines.ts';
 
 const MAX_TITLE_LENGTH = 140;
@@ -45,8 +45,8 @@ async function leadOf(text: string): Promise<NotesLead | undefined> {
     next?.kind === 'paragraph' && !next.isNested && !next.lines.some((line) => LINK_TO_LINE.test(line));
   const paragraph = isParagraph ? withoutMarkup(next.lines) : '';
   return {
-    title: shortened(title, MAX_TITLE_LENGTH),
-    ...(paragraph !== '' && { text: shortened(paragraph, MAX_TEXT_LENGTH) }),
+    title: truncatedToWidth(title, MAX_TITLE_LENGTH),
+    ...(paragraph !== '' && { text: truncatedToWidth(paragraph, MAX_TEXT_LENGTH) }),
   };
 }
 

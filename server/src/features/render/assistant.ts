@@ -1,6 +1,7 @@
 import { sentences } from '../../advice/step.ts';
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
+import { truncated } from '../../protocol/truncated.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import {
   type Cell,
@@ -21,7 +22,7 @@ const MAX_QUOTE_LENGTH = 300;
 /** Marks log text, joins it into one line, and truncates it. */
 export function markedQuote(text: string, maxLength = MAX_QUOTE_LENGTH): string {
   const shown = visibleText(text.replaceAll(/[\r\n]\s*/g, ' ')).trim();
-  return `${LOG_TEXT_MARK} ${shown.length > maxLength ? `${shown.slice(0, maxLength)}…` : shown}`;
+  return `${LOG_TEXT_MARK} ${truncated(shown, maxLength)}`;
 }
 
 /** Marks a message and its exception separately, as they are separate lines of the log. */

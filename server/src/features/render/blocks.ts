@@ -36,8 +36,11 @@ export type Cell = string | LinkedText | LinkCell | CodeCell | { readonly time: 
 
 export const isCodeCell = (cell: Cell): cell is CodeCell => typeof cell !== 'string' && 'code' in cell;
 
-export const cellText = (cell: Cell): string =>
-  typeof cell === 'string' ? cell : 'time' in cell ? cell.time : 'text' in cell ? cell.text : cell.code;
+export function cellText(cell: Cell): string {
+  if (typeof cell === 'string') return cell;
+  if ('time' in cell) return cell.time;
+  return 'text' in cell ? cell.text : cell.code;
+}
 
 /** A quoted log line. */
 export interface Quote {

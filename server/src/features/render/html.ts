@@ -186,15 +186,23 @@ function renderStory(quotes: readonly Quote[], links: Links | undefined): string
     const event = [sentence(note), ...splitAtException(text).filter(Boolean).map(code)]
       .filter(Boolean)
       .join(' ');
-    return `<tr${isCause ? ' class="cause"' : isUnusual ? ' class="unusual"' : ''}>${roleCell}${renderCell({ time })}<td><p>${event}</p></td><td>${renderLocation(quote, links)}</td></tr>`;
+    const rowClass = classAttribute(isCause && 'cause', isUnusual && 'unusual');
+    return `<tr${rowClass}>${roleCell}${renderCell({ time })}<td><p>${event}</p></td><td>${renderLocation(quote, links)}</td></tr>`;
   });
   return `<table class="story"><tbody>\n${rows.join('\n')}\n</tbody></table>`;
+}
+
+/** Writes the first class that applies. */
+function classAttribute(...names: (string | false | undefined)[]): string {
+  const name = names.find(Boolean);
+  return name ? ` class="${name}"` : '';
 }
 
 function renderTable({ columns, rows, isDense, footer }: Extract<OutputBlock, Table>, links?: Links): string {
   const header = columns.map((column) => `<th scope="col">${escapeHtml(column)}</th>`).join('');
   const body = rows.map((cells) => `<tr>${cells.map((cell) => renderCell(cell, links)).join('')}</tr>`);
-  return `<table${isDense ? ' class="dense"' : footer === undefined ? '' : ' class="counts"'}><thead><tr>${header}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>${footer ? `<p>${sentence(footer)}</p>` : ''}`;
+  const tableClass = classAttribute(isDense && 'dense', footer !== undefined && 'counts');
+  return `<table${tableClass}><thead><tr>${header}</tr></thead><tbody>\n${body.join('\n')}\n</tbody></table>${footer ? `<p>${sentence(footer)}</p>` : ''}`;
 }
 
 function renderCell(cell: Cell, links?: Links): string {

@@ -86,8 +86,10 @@ export const unexplainedBlocks = (findings: Findings, style: OutputStyle): Outpu
 /** Says which time the logs cover, and how each server's log ends. */
 export function extentFields(findings: Findings, style: OutputStyle): LabelledField[] {
   const time = columnTime(findings, style);
-  const endOf = ({ at, role }: LogExtent['lastLines'][number]): string =>
-    at === undefined ? t('no log') : role ? t('{0} ({1})', time(at), roleLabel(role)) : time(at);
+  const endOf = ({ at, role }: LogExtent['lastLines'][number]): string => {
+    if (at === undefined) return t('no log');
+    return role ? t('{0} ({1})', time(at), roleLabel(role)) : time(at);
+  };
   return (findings.extents ?? []).flatMap((extent) => {
     const { from, to, lastLines, refusedLater: later } = extent;
     const span = t('{0} to {1}', minuteText(from, style), minuteText(to, style));

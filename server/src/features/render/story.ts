@@ -66,5 +66,7 @@ function rowOf(line: IncidentLine, finding: StorySubject): StoryRow {
   return { role: !line.undated && line.instant < from ? t('before') : '', ...row };
 }
 
-const causeWord = (certainty: Certainty): string =>
-  certainty === 'proven' ? t('cause') : certainty === 'likely' ? t('probable cause') : t('possible cause');
+function causeWord(certainty: Certainty): string {
+  if (certainty === 'proven') return t('cause');
+  return certainty === 'likely' ? t('probable cause') : t('possible cause');
+}

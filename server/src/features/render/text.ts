@@ -67,8 +67,8 @@ function linesOf(block: OutputBlock): string[] {
   if ('step' in block) return stepLines([block.step], '  ', '  ');
   if ('text' in block) return [block.text];
   if ('code' in block) return [`  ${block.code}`];
-  const lines =
-    'list' in block ? block.list : 'rows' in block ? tableLines(block.rows) : quoteLines(block.quotes);
+  if ('list' in block) return block.list.map((line) => `  ${line}`);
+  const lines = 'rows' in block ? tableLines(block.rows) : quoteLines(block.quotes);
   return lines.map((line) => `  ${line}`);
 }
 

@@ -60,6 +60,7 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
       ...partlyReadNotes(snapshot),
       ...(snapshot.skippedNote === '' ? [] : [t('{0}.', snapshot.skippedNote)]),
     ],
+    ...(roster.assignmentNotes.length > 0 && { assignmentNotes: [...roster.assignmentNotes] }),
     pending: partlyReadLogs.map(({ uri }) => uri),
     unread: listUnreadFiles(snapshot),
   };

@@ -61,8 +61,9 @@ export const isWorthNaming = (client: ClientLog | undefined, cluster: Cluster): 
     client.log.stated?.host !== undefined ||
     !cluster.logs.some(({ log }) => fileOf(log.uri) === fileOf(client.log.uri)));
 
-/** Begins a sentence with a client's name, which replaces "The client" or "The application" as its subject. */
+/** Begins a sentence with a client's name, unless it has that. The name replaces "The client" or "The application". */
 export function withClientName(sentence: string, name: string): string {
+  if (sentence.includes(name)) return sentence;
   const subject = [t('the client'), t('the application')]
     .map(capitalised)
     .find((words) => sentence.startsWith(words));

@@ -1,9 +1,9 @@
 import { t } from '#translate';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { epochOfStamp, formatUptime } from '../../zookeeper/ids.ts';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
-import { shortened } from '../text/shortened.ts';
 
 /** One part of a session id: its name, its hex digits, and what they mean. */
 export type IdPart = readonly [name: string, hex: string, meaning: string];
@@ -12,7 +12,9 @@ export type IdPart = readonly [name: string, hex: string, meaning: string];
 export function decodedTitle({ id, clock, clientName }: SessionAnswer): string {
   const title = t('Session {0}', id);
   const decoded = clock === 'unknown' ? title : `${title} = 0x${splitId(id).join(' ')}`;
-  return clientName === undefined ? decoded : `${decoded} · ${shortened(clientName, MAX_CLIENT_WIDTH)}`;
+  return clientName === undefined
+    ? decoded
+    : `${decoded} · ${truncatedToWidth(clientName, MAX_CLIENT_WIDTH)}`;
 }
 
 /** The title must fit on one line of a hover. */
@@ -49,7 +51,7 @@ function myidText({ myid, isOfAnyServer, logs }: SessionAnswer, maxWidth: number
   const server = logs?.mintedBy;
   if (!server) return isOfAnyServer ? t('unknown: ZooKeeper 3.4.5 and earlier write ff here') : String(myid);
   const [name = '', address] = [...new Set([server.name, server.addresses[0]])].flatMap((text) =>
-    text ? shortened(text, maxWidth) : [],
+    text ? truncatedToWidth(text, maxWidth) : [],
   );
   const host = address === undefined ? name : `${name} (${address})`;
   // The byte is the end of a longer myid, but a standalone server writes 1 whatever its myid is.

@@ -341,6 +341,7 @@ const unsearchedNote = (): string =>
 const withExpiry = ({ title, label, fullLabel = label, subject }: Title): Title => ({
   ...titleFrom(t('{0}, session expired', label), subject, t('{0}, session expired', fullLabel)),
   title: t('{0} · session expired', title),
+  titleParts: { subject, rest: t('{0} · session expired', fullLabel) },
 });
 
 /** Says how often it happened, and to whom unless the headline `isNamed` after the client. */

@@ -12,9 +12,9 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { IncidentLine, PrecedingAction, ServerName } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import type { Masker } from '../text/masker.ts';
-import { shortened } from '../text/shortened.ts';
 import type { Fault } from './faults.ts';
 
 /** An action with the step that checks it. */
@@ -46,7 +46,7 @@ export function nameActions(
   commandToShowCut: (command: string) => string | undefined = () => undefined,
 ): NamedAction[] {
   const quote = (action: Action): string =>
-    quoteLog(shortened(maskedCommand(action, mask), MAX_COMMAND_LENGTH));
+    quoteLog(truncatedToWidth(maskedCommand(action, mask), MAX_COMMAND_LENGTH));
   const found = faults.flatMap((fault) =>
     'onset' in fault
       ? actionJustBefore(fault.onset, actions, troubles, fault.names).map((action) => ({

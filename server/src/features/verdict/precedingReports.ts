@@ -17,9 +17,9 @@ import type {
   PrecedingAction,
 } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
+import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { eventText } from '../../zookeeper/kubernetes/output.ts';
 import type { Masker } from '../text/masker.ts';
-import { shortened } from '../text/shortened.ts';
 import { clientIn } from './faults.ts';
 
 const MAX_QUOTE_LENGTH = 135;
@@ -63,7 +63,7 @@ export function nameReport(
     only(reports.filter((other) => isNotable(other) && isWithin(other, from - LEAD_MS, to + SLACK_MS)));
   if (!report || (!outage && isOn(report, finding.cause.at))) return [];
   const line = lineOfReport(report, mask);
-  const quote = (text: string): string => quoteLog(shortened(text, MAX_QUOTE_LENGTH));
+  const quote = (text: string): string => quoteLog(truncatedToWidth(text, MAX_QUOTE_LENGTH));
   const server = outage && serverName({ node: outage.node, myid: outage.myid });
   // What kept the pod down says more than what stopped it.
   const later = reports.find((other) => other !== report && isOn(other, behind?.cause.at));

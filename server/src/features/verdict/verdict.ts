@@ -10,6 +10,7 @@ import { actionsAt, missingSources, wasObserved } from '../../facts/actions/just
 import { commandToShowCut } from '../../facts/actions/linkCommands.ts';
 import type { History } from '../../facts/history/history.ts';
 import { formatNameList } from '../../facts/names.ts';
+import { keptQuorumText } from '../../incidents/impactTexts.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import {
   asContext,
@@ -154,7 +155,7 @@ function withNamedClient(finding: Finding, { cluster }: ClusterIncidents): reado
   const client = clientIn(finding, cluster);
   if (!client || subject !== client.name || !isWorthNaming(client, cluster)) return statements;
   return statements.map((statement) =>
-    statement.role === 'headline' && !statement.text.includes(subject)
+    statement.role === 'headline'
       ? { ...statement, text: withClientName(statement.text, subject) }
       : statement,
   );
@@ -200,9 +201,7 @@ function stateDuring(span: Span, history: History): FindingVerdict['state'] {
       words: t('ZooKeeper accepted no writes for part of that time ({0} of {1}).', ...lengths),
     };
   }
-  return phases[0]?.witness?.period?.role === 'standalone'
-    ? { writes: 'yes', words: t('The standalone ZooKeeper server was running.') }
-    : { writes: 'yes', words: t('ZooKeeper kept its quorum.') };
+  return { writes: 'yes', words: keptQuorumText(phases[0]?.witness?.period?.role) };
 }
 
 /** Where Debian and Red Hat keep the lines of each program. */

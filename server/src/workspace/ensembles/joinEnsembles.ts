@@ -70,6 +70,9 @@ export function joinEnsembles(ensembles: readonly Ensemble[], all: Roster): Ense
     assumptions: ensembles.flatMap((part) => part.roster.assumptions),
     doubts: new Map(ensembles.flatMap((part) => [...part.roster.doubts])),
     unassignedLogs: all.unassignedLogs.filter(({ uri }) => !byUri.has(uri)),
+    assignmentNotes: ensembles.flatMap((part) =>
+      part.roster.assignmentNotes.map((note) => withEnsembleName(part.name, note)),
+    ),
   };
   return {
     name: ensembles.map(({ name }) => name).join(', '),

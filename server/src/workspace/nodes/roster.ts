@@ -57,6 +57,8 @@ export interface Roster {
   readonly attachments: readonly Attachment[];
   /** Sentences that say what is unknown, and why. */
   readonly notes: readonly string[];
+  /** Those of `notes` that name the logs without a server, and say how to assign them. */
+  readonly assignmentNotes: readonly string[];
 }
 
 /** The logs and files from which a roster is built. */
@@ -247,6 +249,7 @@ export async function rosterOf(
     (log) => !nodes.has(owners.get(log.uri)?.group) && !isOtherJvm(log),
   );
   const looseLogs = nodes.size === 0 ? [] : unassignedLogs.filter(({ quoted, path }) => !quoted && path);
+  const assignmentNotes = unassignedNotes(looseLogs, owners, nameOf);
   return {
     nodes: [...nodes.values()].sort(byId),
     unassignedLogs,
@@ -258,7 +261,8 @@ export async function rosterOf(
     factsByLog,
     attachments,
     files,
-    notes: [...notes, ...contradicted.map(({ text }) => text), ...unassignedNotes(looseLogs, owners, nameOf)],
+    notes: [...notes, ...contradicted.map(({ text }) => text), ...assignmentNotes],
+    assignmentNotes,
   };
 }
 

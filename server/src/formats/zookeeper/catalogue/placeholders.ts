@@ -1,4 +1,5 @@
 import { MINUS } from '../../../log/ascii.ts';
+import { truncated } from '../../../protocol/truncated.ts';
 import { formatSessionId, parseSessionId, parseZxid, readZxid } from '../../../zookeeper/ids.ts';
 import type { FieldValue } from '../../../log/record.ts';
 
@@ -121,7 +122,7 @@ const numberType = (findEnd: FindEnd, field?: string): PlaceholderType => ({
 
 const MAX_TEXT_LENGTH = 400;
 const truncate = (text: string): string =>
-  text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text.trimEnd();
+  text.length > MAX_TEXT_LENGTH ? truncated(text, MAX_TEXT_LENGTH) : text.trimEnd();
 
 /** The placeholder types of the templates, by name. */
 export const placeholderTypes: Readonly<Record<string, PlaceholderType>> = {
