@@ -164,7 +164,7 @@ describe('incidents in a terminal', () => {
       `1 incident · 1 problem · 3 servers · times in UTC
 
 #2  02:47:21  Server 1 refused 67 connections.
-    Last seen   2024-03-05 02:48:21
+    Last seen   02:48:21
     Evidence    02:47:21  Too many connections  (zk-1/zookeeper.log:428)
     What to do  Raise maxClientCnxns.
 

@@ -73,6 +73,11 @@ describe('the block of a network fault', () => {
       assert.match(await piped(folder), /nc 10\.253\.0\.56 2181; .* nc 10\.253\.0\.57 2181$/m),
     ));
 
+  it('counts the hosts of one application', () =>
+    inCase('five-hosts/leader-flap', async (folder) =>
+      assert.match(wordsOf(await piped(folder)).join(' '), / zbs lost its connection on 5 hosts\./),
+    ));
+
   it('is shared by repeats, with the job that came before them', () =>
     inCase('five-hosts/cron-firewall', async (folder) =>
       assert.match(
@@ -80,6 +85,28 @@ describe('the block of a network fault', () => {
         /^#1–3 {2}Server 11 dropped out 3 times[^]*Before +Just before 3 of 3: .*fw-sync[^]*1\. Check the firewall/m,
       ),
     ));
+});
+
+it('a check of four servers loops over their addresses', () =>
+  inCase('five-hosts/leader-disk', async (folder) =>
+    assert.match(
+      await piped(folder),
+      /\$ for host in (?:10\.253\.0\.\d+[ ;]+){4}do .* nc \$host 2181; done$/m,
+    ),
+  ));
+
+it('the restart before a failed join is left to --all', () =>
+  inCase('faults/dns-unresolved', async (folder) => {
+    assert.doesNotMatch(await piped(folder), /server 1 restarted/);
+    assert.match(await piped(folder, '--all'), /server 1 restarted: Reading configuration/);
+  }));
+
+it('a copied myid names the other server, and no log as missing', async () => {
+  await inCase('compose/same-id', async (cwd) => {
+    const { out, err } = await runCli(['incidents', '.'], { cwd });
+    assert.match(out, /zoo3 probably ran with the same myid \(2\) as zoo2\./);
+    assert.match(`${out}${err}`, /No log shows the myid of server 3\./);
+  });
 });
 
 describe('several findings in a terminal', () => {
@@ -93,6 +120,12 @@ describe('several findings in a terminal', () => {
     );
     assertPartOf(out, await piped(folder));
   });
+
+  for (const name of ['two-reasons', 'cpu-quota', 'clock-step', 'cron-firewall'])
+    it(`are a part of the piped answer in ${name}`, () =>
+      inCase(`five-hosts/${name}`, async (folder) =>
+        assertPartOf((await onScreen(folder)).out, await piped(folder)),
+      ));
 });
 
 it("a problem's first line is what happened, and the quorum is in its impact", async () => {
@@ -108,6 +141,13 @@ it('Correlate quotes no incidental line of a server beside a known cause', async
   assert.doesNotMatch(out, /Invalid session/);
   assert.match((await runCli([...args, '--all'], { cwd })).out, /Invalid session/);
 });
+
+it("Correlate quotes no client's closed socket beside a server's outage", () =>
+  inCase('five-hosts/leader-nic', async (cwd) => {
+    const args = ['correlate', '.', '--at', '13:03:45'];
+    assert.doesNotMatch((await runCli(args, { cwd })).out, /Unable to read additional data/);
+    assert.match((await runCli([...args, '--all'], { cwd })).out, /Unable to read additional data/);
+  }));
 
 it('reads the collected reply to srvr of a server that gave none', () =>
   inCase('stories/no-server-left', async (cwd) =>

@@ -16,7 +16,7 @@ import {
 } from './deployment.ts';
 import { addressesIn } from './docker.ts';
 import { hasClaimedVolumes } from './pods.ts';
-import { fourLetterCommand, hostArg, nameArg, pathArg, shell } from './shell.ts';
+import { fourLetterCommand, hostArg, joinCommands, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type LaunchVerb, type Steps } from './step.ts';
 
 /**
@@ -160,16 +160,20 @@ function containerMethodText(deployment: Deployment, targets: Targets, verb: Lau
     : t('A changed environment needs a new container, with the same data volumes.');
 }
 
-/** The commands for more servers would not fit a line. */
+/** The commands for more servers would not fit a line, so they get a loop. */
 const MAX_ADDRESSES = 3;
 
 /** Builds one command for the servers that each listen on an address of their own. */
-function srvrToEach(members: Deployment['members']): string | undefined {
-  if (members.some(({ client }) => hostArg(client?.host) === 'localhost')) return undefined;
-  const commands = members.map(
-    ({ client }) => client && fourLetterCommand('srvr', hostArg(client.host), client.port),
-  );
-  return members.length <= MAX_ADDRESSES && commands.every(Boolean) ? commands.join('; ') : undefined;
+function srvrToEach(members: Deployment['members'], sharedPort: number | undefined): string | undefined {
+  const hosts = members.map(({ client }) => hostArg(client?.host));
+  if (hosts.some((host) => host === undefined || host === 'localhost')) return undefined;
+  if (members.length <= MAX_ADDRESSES)
+    return joinCommands(
+      members.map(({ client }, index) => fourLetterCommand('srvr', hosts[index], client?.port)),
+      '; ',
+    );
+  const command = fourLetterCommand('srvr', '$host', sharedPort);
+  return command && `for host in ${hosts.join(' ')}; do echo $host; ${command}; done`;
 }
 
 /** Builds a step that asks servers for their Mode, Zxid and Node count. Every version allows `srvr`. */
@@ -189,7 +193,7 @@ export function sendSrvr(deployment: Deployment, targets: Targets, text: string)
   if (members.some(({ client }) => client?.needsTls))
     return { text: sentences(text, t('The client port answers only over TLS.')), servers };
   const isOnHosts = runsIn !== 'container' && members.every(({ launcher }) => launcher?.kind !== 'pod');
-  const toEach = host === undefined && isOnHosts ? srvrToEach(members) : undefined;
+  const toEach = host === undefined && isOnHosts ? srvrToEach(members, port) : undefined;
   if (toEach) return { text, command: toEach, servers };
   const fallbackHost = known.length > 0 ? 'HOST' : 'localhost';
   return {

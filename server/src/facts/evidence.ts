@@ -17,6 +17,7 @@ export interface Evidence extends LineLocation {
   readonly title: string;
   readonly role?: NonNullable<IncidentLine['role']>;
   readonly isRoleChange?: true;
+  readonly isTimeMark?: true;
   /** How many similar lines it represents, itself included. */
   readonly count?: number;
   /** The text of a line that is not a record, and its time if it has one. */
@@ -28,6 +29,12 @@ export interface Evidence extends LineLocation {
 /** Creates evidence from a line, if there is one. */
 export const asEvidence = (at: LineLocation | undefined, title: string, count = 1): Evidence | undefined =>
   at && { uri: at.uri, line: at.line, title, ...(count > 1 && { count }) };
+
+/** Creates evidence from a line whose time matters, but not its text. */
+export function asTimeMark(at: LineLocation | undefined, title: string): Evidence | undefined {
+  const evidence = asEvidence(at, title);
+  return evidence && { ...evidence, isTimeMark: true };
+}
 
 /** Gives evidence its part in a finding. It keeps a role that it already has. */
 export const withRole = (role: Evidence['role'], evidence: Evidence | undefined): Evidence | undefined =>
@@ -96,8 +103,13 @@ export async function readEvidence(
     if (setting) lines.push({ uri, line, title, instant, ...estimate, undated: true, ...setting });
   }
   return lines.map((line) => {
-    const { role, isRoleChange } = distinct.find((other) => isSameLine(line, other)) ?? {};
-    return { ...line, ...(role && { role }), ...(isRoleChange && { isRoleChange }) };
+    const { role, isRoleChange, isTimeMark } = distinct.find((other) => isSameLine(line, other)) ?? {};
+    return {
+      ...line,
+      ...(role && { role }),
+      ...(isRoleChange && { isRoleChange }),
+      ...(isTimeMark && { isTimeMark }),
+    };
   });
 }
 

@@ -17,6 +17,8 @@ export interface IncidentLine extends LineLocation {
   role?: 'cause' | 'effect' | 'end';
   /** Present if it only shows that a server took a role. Not part of the terminal's JSON. */
   isRoleChange?: true;
+  /** Present if only its time matters, as for the last line before an end. Not part of the terminal's JSON. */
+  isTimeMark?: true;
   /** The line's own message. */
   text: string;
   /** `text` with the names of servers and clients after their addresses and session ids, if it has any. */

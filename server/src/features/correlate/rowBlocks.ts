@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import { whyHarmless } from '../../facts/messages/harmless.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { type Correlation, isAboutPeriod, type LogHits } from '../../protocol/correlation.ts';
 import {
@@ -115,8 +116,11 @@ export function serverBlocks(
   ]);
 }
 
-const isOrdinary = ({ line, log }: LogRow): boolean =>
-  line?.level === 'INFO' && !('title' in line && line.title) && !log?.remark;
+function isOrdinary({ line, log }: LogRow): boolean {
+  if (!line || log?.remark || ('title' in line && line.title)) return false;
+  const kind = ('kind' in line && line.kind) || '';
+  return line.level === 'INFO' || whyHarmless({ kind, message: line.text, fields: {} }) !== undefined;
+}
 
 /** Formats a role, and the one at the end of the window: `looking → leader`. */
 function rolesText({ state, role = state, unsynced, turns = [] }: MemberAt): string {

@@ -8,7 +8,7 @@ import { findPodEnds, findRolloutBehind } from '../../facts/sessions/podEnds.ts'
 import { type LoggedReaction, reactionsIn, reactionsTo } from '../../facts/sessions/reactions.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
-import { listsBy } from '../../log/listsBy.ts';
+import { listsBy, only } from '../../log/listsBy.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -17,6 +17,7 @@ import { wereClientsDisturbed } from '../sessions/clientFailures.ts';
 import { disruptionsOfClients } from '../sessions/expiredSessions.ts';
 
 const MAX_NAMES = 4;
+type AffectedClient = { name: string; programName?: string; lostSession: boolean };
 
 /** Adds to each incident the applications whose connection or session it ended, and what they did. */
 export async function withAffectedClients(
@@ -66,7 +67,8 @@ export async function withAffectedClients(
   const losses = disruptions.flatMap((disruption) => {
     const { client, outcome } = disruption;
     if (!client || isUnnamedClient(client) || client.log.quoted) return [];
-    const loss = { name: client.name, lostSession: outcome === 'expired' };
+    const { name, programName } = client;
+    const loss = { name, ...(programName && { programName }), lostSession: outcome === 'expired' };
     return incidentsOf(disruption).map((incident) => ({ incident, loss }));
   });
   const byIncident = listsBy(losses, ({ incident }) => incident);
@@ -113,22 +115,32 @@ const reactionTexts = (reactions: readonly LoggedReaction[]): string[] =>
     (same) => same[0]?.did(formatNameList([...new Set(same.map(({ who }) => who))], MAX_NAMES)) ?? [],
   );
 
-type AffectedClients = NonNullable<Incident['affectedClients']>;
-
-const onePerClient = (losses: AffectedClients): AffectedClients =>
+const onePerClient = (losses: readonly AffectedClient[]): AffectedClient[] =>
   [...listsBy(losses, ({ name }) => name)]
-    .map(([name, own]) => ({ name, lostSession: own.some(({ lostSession }) => lostSession) }))
+    .map(([name, own]) => ({ ...own[0], name, lostSession: own.some(({ lostSession }) => lostSession) }))
     .sort((a, b) => compareNames(a.name, b.name));
 
 /** Names the clients that lost their session in some incidents, and those that lost only their connection. */
 export function affectedClientsTexts(incidents: readonly Incident[]): string[] {
   const clients = onePerClient(incidents.flatMap(({ affectedClients = [] }) => affectedClients));
   return [true, false].flatMap((isExpired) => {
-    const names = clients.filter(({ lostSession }) => lostSession === isExpired).map(({ name }) => name);
-    if (names.length === 0) return [];
-    const list = formatNameList(names, MAX_NAMES);
-    if (isExpired)
-      return names.length === 1 ? t('{0} lost its session.', list) : t('{0} lost their sessions.', list);
-    return names.length === 1 ? t('{0} lost its connection.', list) : t('{0} lost their connections.', list);
+    const alike = clients.filter(({ lostSession }) => lostSession === isExpired);
+    return alike.length === 0 ? [] : lossText(alike, isExpired);
   });
+}
+
+/** Names each client, or counts the hosts of one program if there are many. */
+function lossText(clients: readonly AffectedClient[], isExpired: boolean): string {
+  const program = only([...new Set(clients.map(({ programName }) => programName))]);
+  if (program !== undefined && clients.length >= MAX_NAMES)
+    return isExpired
+      ? t('{0} lost its session on {1} hosts.', program, clients.length)
+      : t('{0} lost its connection on {1} hosts.', program, clients.length);
+  const list = formatNameList(
+    clients.map(({ name }) => name),
+    MAX_NAMES,
+  );
+  if (isExpired)
+    return clients.length === 1 ? t('{0} lost its session.', list) : t('{0} lost their sessions.', list);
+  return clients.length === 1 ? t('{0} lost its connection.', list) : t('{0} lost their connections.', list);
 }

@@ -264,7 +264,12 @@ function missingLogNotes(cluster: Cluster): string[] {
   );
   const missingCount = size - servers.length - withoutRole.length;
   const notes: string[] = [];
-  if (missing.length > 0)
+  // The log of a server with a copied myid is there, but under that other id.
+  const ids = servers.flatMap(({ myid }) => myid ?? []);
+  const hasSharedId = new Set(ids).size < ids.length;
+  if (missing.length > 0 && hasSharedId)
+    notes.push(t('No log shows the myid of {0}.', formatServerList(missing)));
+  else if (missing.length > 0)
     notes.push(
       t(
         'No log found for {0}. Outages there are inferred from the other logs, which rarely show the cause.',

@@ -60,7 +60,7 @@ export function findingBlock(group: FindingGroup, outputStyle: OutputStyle, numb
   const evidence = (style.isBrief ? briefStory(example, style) : story).map((quote) =>
     withoutRepeatedNote(quote, headline),
   );
-  const isCut = story.length > evidence.length || evidence.some(({ text }) => text === '');
+  const isCut = story.some(({ text }, index) => text !== evidence[index]?.text);
   // Without a cause, what the repeats have in common may be the only clue.
   const clues = hasOpenCause(cause) ? inCommon : [];
   const folded = clues.length > 0 ? traffic : [...inCommon, ...traffic];
@@ -159,10 +159,11 @@ function whenField(group: FindingGroup, style: OutputStyle, numberOf?: Numbering
 export function repeatsField(problem: Problem, { dateTime, time }: OutputStyle): LabelledField[] {
   const { from, to, title, count, occurrenceStarts } = problem;
   const shownFrom = startOf(problem);
-  if (!occurrenceStarts)
-    return textField(t('Last seen'), count > 1 && to - shownFrom >= 1_000 ? dateTime(to) : '');
+
   const dayOf = (at: number): string => dateTime(at).replace(/\d\d:.*/, '');
   const textOf = (at: number): string => toSecond(dayOf(at) === dayOf(shownFrom) ? time(at) : dateTime(at));
+  if (!occurrenceStarts)
+    return textField(t('Last seen'), count > 1 && to - shownFrom >= 1_000 ? textOf(to) : '');
   const others = occurrenceStarts.filter((at) => at !== shownFrom);
   const earlier = count > occurrenceStarts.length ? [textOf(from), '…'] : [];
   return [

@@ -6,7 +6,7 @@ import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { readAction } from '../../log/hostActivity.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
-import { isUnknownCause } from '../../protocol/causeTraits.ts';
+import { isStopOrKill, isUnknownCause } from '../../protocol/causeTraits.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { Finding, Incident, IncidentCause } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
@@ -14,7 +14,8 @@ import { formatDuration } from '../../protocol/spans.ts';
 import { directionLines } from '../../protocol/traffic.ts';
 import { HOUR_MS } from '../../protocol/units.ts';
 import { neededLabelOf, type UnusualRow } from '../../protocol/unusual.ts';
-import { type LabelledField, type Quote, splitAtException } from './blocks.ts';
+import type { LabelledField, Quote } from './blocks.ts';
+import { briefQuote, lastMessageOf } from './briefQuote.ts';
 import { evidenceQuote, locationText, type OutputStyle } from './incidentBlocks.ts';
 import type { DisplayLine } from './prepareForDisplay.ts';
 import { storyOf, type StoryRow, type StorySubject } from './story.ts';
@@ -56,9 +57,14 @@ function decidingRows(finding: Finding): StoryRow[] {
   const evidence = storyOf(finding).filter(({ source }) => source === undefined);
   const directions = 'traffic' in finding && !finding.trafficFolded ? directionLines(finding) : [];
   const traffic = evidence.filter(({ line }) => directions.some((other) => isSameLine(line, other)));
-  const others = evidence.filter(
-    ({ line }) => !line.isRoleChange && !(traffic.length > 0 && (line as DisplayLine).isTraffic),
-  );
+  // Beside a fault of its own, the time of a restart proves nothing.
+  const hasOwnFault =
+    !isStopOrKill(finding.cause) && evidence.some(({ isCause, line }) => isCause && !line.isTimeMark);
+  const isMinor = (line: DisplayLine): boolean =>
+    line.isRoleChange === true ||
+    (hasOwnFault && line.isTimeMark === true) ||
+    (traffic.length > 0 && line.isTraffic === true);
+  const others = evidence.filter(({ line }) => !isMinor(line));
   const effects = others.filter(({ line }) => line.role === 'effect');
   const ranked = new Set([
     ...evidence.filter(({ isCause }) => isCause),
@@ -73,21 +79,19 @@ function decidingRows(finding: Finding): StoryRow[] {
   return (ranked.size > 0 ? [...ranked] : evidence).slice(0, count);
 }
 
-/** Quotes the deciding rows in time order. A packet gets no dump, and an effect only the end of its exception. */
+/** Quotes the deciding rows in time order, each cut to what its text adds to its meaning. */
 export function briefStory(finding: Finding, style: OutputStyle, maxRows = MAX_ROWS): Quote[] {
   const chosen = decidingRows(finding).slice(0, maxRows);
   return storyOf(finding)
     .filter(({ line }) => chosen.some((row) => isSameLine(line, row.line)))
-    .map((row) => {
-      const quote = rowQuote(row, style);
-      if (!quote.note) return quote;
-      if ((row.line as DisplayLine).isTraffic) return { ...quote, text: '', isDecoded: false };
-      return row.line.role === 'effect' ? { ...quote, text: lastMessageOf(quote.text) } : quote;
-    });
+    .map((row) => briefRow(rowQuote(row, style), row.line));
 }
 
-const lastMessageOf = (text: string): string =>
-  (splitAtException(text).at(-1) ?? text).replace(/^(?:Caused by: )?[a-z]+\.[\w.$]+: /, '');
+function briefRow(quote: Quote, line: DisplayLine): Quote {
+  if (!quote.note) return quote;
+  if (line.isTraffic || line.isTimeMark || line.isRoleChange) return { ...quote, text: '', isDecoded: false };
+  return { ...quote, text: line.role === 'effect' ? lastMessageOf(quote.text) : briefQuote(quote.text) };
+}
 
 export const hasOpenCause = (cause: IncidentCause): boolean =>
   isUnknownCause(cause) || cause.certainty === 'possible';

@@ -9,7 +9,9 @@ import type { ClientEvent, ClientSession } from './clientSessions.ts';
 export interface ClientLog extends DatedLog {
   /** For the user: `Patroni on db1`, or its own folder: `broker-1`. */
   readonly name: string;
-  /** The same in no language, for `node` fields and for input: `db1 patroni`. */
+  /** The program in `name`, if its host follows it there: `Patroni`. */
+  readonly programName?: string | undefined;
+  /** The name in no language, for `node` fields and for input: `db1 patroni`. */
   readonly id: string;
   /** The names of its single logs, which filters accept too. */
   readonly aliases: readonly string[];

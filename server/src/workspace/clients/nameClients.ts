@@ -13,7 +13,8 @@ import type { ClientLog } from './clientLog.ts';
 import type { ApplicationFiles } from './findApplications.ts';
 import { logOf, type ProcessFiles } from './findProcesses.ts';
 
-export type NamedProcess = ProcessFiles & Pick<ClientLog, 'id' | 'name' | 'aliases' | 'host' | 'ownUris'>;
+export type NamedProcess = ProcessFiles &
+  Pick<ClientLog, 'id' | 'name' | 'programName' | 'aliases' | 'host' | 'ownUris'>;
 
 interface Choices {
   readonly host?: string;
@@ -113,6 +114,8 @@ export function nameClients(
       process,
       host,
       id,
+      origin,
+      known,
       options: [known ? processName({ ...origin, program: known }) : spelled, spelled],
     };
   });
@@ -120,19 +123,26 @@ export function nameClients(
     chosen.flatMap(({ options }) => [...new Set(options)]),
     (name) => name,
   );
-  return chosen.map(({ process, host, id, options }) => ({
-    ...process,
-    host,
-    id,
+  return chosen.map(({ process, host, id, origin, known, options }) => {
     // A master and a region server on one host must not both be `HBase on db1`.
-    name: options.find((name) => only(nameUses.get(name))) ?? id,
-    aliases: [
-      ...new Set([...process.sources.map(({ name }) => name), ...filesOf(process).flatMap(aliasesOf)]),
-    ],
-    ownUris: filesOf(process)
-      .filter((log) => !isShared(log))
-      .map(({ uri }) => uri),
-  }));
+    const name = options.find((option) => only(nameUses.get(option))) ?? id;
+    const program = known || origin?.program;
+    const programName =
+      origin && program && name === options[0] ? processName({ ...origin, program, isOnlyHost: true }) : name;
+    return {
+      ...process,
+      host,
+      id,
+      name,
+      ...(programName !== name && { programName }),
+      aliases: [
+        ...new Set([...process.sources.map(({ name }) => name), ...filesOf(process).flatMap(aliasesOf)]),
+      ],
+      ownUris: filesOf(process)
+        .filter((log) => !isShared(log))
+        .map(({ uri }) => uri),
+    };
+  });
 }
 
 /** Names the program that a process's lines show. */

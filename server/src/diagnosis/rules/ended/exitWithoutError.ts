@@ -7,7 +7,7 @@ import type { EndReport } from '../../../facts/ends/endReport.ts';
 import { logsItsEnd, type ProcessEnd, processEndOf } from '../../../facts/ends/processEnd.ts';
 import { reportedEndOf } from '../../../facts/ends/reportedEnds.ts';
 import { logCovering, systemLogsOf } from '../../../facts/ends/systemLog.ts';
-import { lastLineUpTo, lineOfRole, asEvidence, withRole } from '../../../facts/evidence.ts';
+import { asEvidence, asTimeMark, lastLineUpTo, lineOfRole, withRole } from '../../../facts/evidence.ts';
 import { evidenceOfReport } from '../../../facts/kubernetes/reports.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf, type ServerOutage } from '../../../facts/outages/outages.ts';
@@ -57,7 +57,7 @@ export async function endEvidence(
   const { server, nextRole, from } = outage;
   const name = serverName(server);
   const moreEvidence: Finding['moreEvidence'] = async () => [
-    asEvidence(
+    asTimeMark(
       await lastLineUpTo(silentSince ?? from, server),
       t('last log line of {0} before its process ended', name),
     ),
@@ -85,18 +85,20 @@ export async function endEvidence(
       moreEvidence,
     };
   }
+  const isRefusal = nextRole.startsAtLastRecord && nextRole === server.periods.at(-1);
   const chooseTitle = (): string => {
     if (logsItsEnd(outage)) return t('{0} exited', name);
-    if (nextRole.startsAtLastRecord && nextRole === server.periods.at(-1))
-      return t('{0} refused the connection', name);
+    if (isRefusal) return t('{0} refused the connection', name);
     if (how === 'killed' && silentSince === undefined)
       return t('{0} restarted without a clean JVM shutdown', name);
     return nextRole.role === 'down' ? t('{0} restarted', name) : t('{0} started', name);
   };
+  const isNextStart = !logsItsEnd(outage) && !isRefusal;
+  const quote = isNextStart ? asTimeMark : asEvidence;
   return {
     evidence: [
-      asEvidence(await lineOfRole(nextRole, cluster), chooseTitle()),
-      asEvidence(jvmEnd, t('the JVM of {0} shut down cleanly', name)),
+      quote(await lineOfRole(nextRole, cluster), chooseTitle()),
+      asTimeMark(jvmEnd, t('the JVM of {0} shut down cleanly', name)),
     ],
     ...(nextRole.startsAtLastRecord &&
       silentSince === undefined &&

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { checkServing } from '../../../advice/restart.ts';
 import { periodAt } from '../../../facts/cluster.ts';
-import { asEvidence } from '../../../facts/evidence.ts';
+import { asEvidence, asTimeMark } from '../../../facts/evidence.ts';
 import { votesAfterLoss } from '../../../facts/links/votes.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
@@ -56,7 +56,7 @@ export const oneWay: Rule = {
       ],
       evidence: [
         troubleEvidence(link.lost, cluster),
-        asEvidence(request, t('{0} received a vote from {1}', leader, name)),
+        asTimeMark(request, t('{0} received a vote from {1}', leader, name)),
         asEvidence(waiting, t('{0} got no reply from {1}', name, leader)),
       ],
     };

@@ -2,7 +2,7 @@ import { isPartlyLogged } from '../../../facts/cluster.ts';
 import { t } from '#translate';
 import { takeThreadDump } from '../../../advice/collect.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
-import { lastLineUpTo, asEvidence } from '../../../facts/evidence.ts';
+import { asEvidence, asTimeMark, lastLineUpTo } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import { lastRecordOf } from '../../../facts/pauses/logSilences.ts';
@@ -62,7 +62,7 @@ export const stillSilent: Rule = {
       ],
       evidence: [
         troubleEvidence(timeout, cluster),
-        asEvidence(await lastLineUpTo(instant(last), server), t('last log line of {0}', name)),
+        asTimeMark(await lastLineUpTo(instant(last), server), t('last log line of {0}', name)),
       ],
     };
   },

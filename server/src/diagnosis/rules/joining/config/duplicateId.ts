@@ -4,7 +4,7 @@ import { restart } from '../../../../advice/restart.ts';
 import { isServing } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { ALL_TIME, messagesOf } from '../../../../facts/messages/messages.ts';
-import { addressableName, capitalised, serverName } from '../../../../facts/names.ts';
+import { addressableName, capitalised, formatNameList, serverName } from '../../../../facts/names.ts';
 import { isSuperseded, neverJoined, joinLogOf, filterByKind } from '../../../../facts/peers/joinLog.ts';
 import { claimedId, findServersWithSameId } from '../../../../facts/peers/sightings.ts';
 import { certaintyIf } from '../../../certainty.ts';
@@ -62,7 +62,7 @@ export const duplicateId: ExcerptRule = {
     if (warnings.length === 0 && (serversWithSameId.length === 0 || !(hasIdChanged || neverJoined(outage))))
       return undefined;
     const id = myid ?? '?';
-    const nodes = [server, ...serversWithSameId].map(addressableName).join(t(', '));
+    const others = formatNameList(serversWithSameId.map(addressableName));
     // Each sign alone has other explanations, so the cause is proven only by two or more.
     const signCount = [warnings.length > 0, serversWithSameId.length > 0, hasIdChanged].filter(
       Boolean,
@@ -73,9 +73,18 @@ export const duplicateId: ExcerptRule = {
       guess: guessFor(id),
       servers: [server, ...serversWithSameId.filter(({ periods }) => !periods.some(isServing))],
       label: t('Duplicate myid'),
-      verbPhrase: t('ran with the same myid ({0}) as another server', id),
+      verbPhrase:
+        serversWithSameId.length > 0
+          ? t('ran with the same myid ({0}) as {1}', id, others)
+          : t('ran with the same myid ({0}) as another server', id),
       verbPhraseForAll: () => t('ran with the same myid ({0})', id),
-      ...(serversWithSameId.length > 0 && { detail: t('These logs show myid {0}: {1}.', id, nodes) }),
+      ...(serversWithSameId.length > 1 && {
+        detail: t(
+          'These logs show myid {0}: {1}.',
+          id,
+          formatNameList([server, ...serversWithSameId].map(addressableName)),
+        ),
+      }),
       fix: (deployment, servers) => [correctMyid(deployment, servers), restart(deployment, servers)],
       evidence: [
         lastLineEvidence(warnings, (name) => t('{0} got a connection with its own id', name)),
