@@ -20,8 +20,8 @@ import {
 } from '../facts/sessions/disruption.ts';
 import { type DeletedZnodes, deletedZnodes } from '../facts/sessions/ephemerals.ts';
 import { FAILURES } from '../facts/sessions/episodes.ts';
-import { reactionsTo } from '../facts/sessions/reactions.ts';
-import { findShortTimeout } from '../facts/sessions/shortTimeouts.ts';
+import { type LoggedReaction, reactionsTo } from '../facts/sessions/reactions.ts';
+import { findShortTimeout, type ShortTimeout } from '../facts/sessions/shortTimeouts.ts';
 import type { Instant } from '../log/instant.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
@@ -44,23 +44,54 @@ export interface DisruptionDescription {
   readonly evidence: readonly (Evidence | undefined)[];
 }
 
+/** What the texts, the advice and the evidence of a disruption share. */
+interface Circumstances {
+  readonly reactions: readonly LoggedReaction[];
+  /** The znode whose children the client was waiting for. */
+  readonly listedPath: string | undefined;
+  /** The application gave up leadership, although its session lived. */
+  readonly leadershipLoss: ClientEvent | undefined;
+  readonly clientSideExpiry: ClientEvent | undefined;
+  readonly shortTimeout: ShortTimeout | undefined;
+  /** True if the session expired with a shorter timeout than its client had asked for. */
+  readonly wasTimeoutCapped: boolean;
+  /** True if the requested timeout would have been long enough. */
+  readonly wouldHaveSurvived: boolean;
+}
+
 /** Describes a disruption: its outcome, cause, impact and advice. */
 export async function describeDisruption(
   disruption: DiagnosedDisruption,
   cluster: Cluster,
 ): Promise<DisruptionDescription> {
-  const { cause, events, outcome, timeoutMs = 0, requestedMs = 0 } = disruption;
+  const { cause, outcome } = disruption;
   const deleted = outcome === 'expired' ? await deletedZnodes(disruption, cluster) : undefined;
-  const program = disruption.client?.knownProgram;
+  const circumstances = circumstancesOf(disruption);
+  const losses = deleted ? lossSentences(deleted, disruption, cluster) : [];
+  return {
+    outcome: outcomeSentence(disruption, cluster),
+    details: [...asStatements('guess', cause.suspicion), ...detailsOf(disruption, circumstances)],
+    impact: [...circumstances.reactions.map(({ sentence }) => sentence), ...losses],
+    headline: namedOutcome(disruption),
+    fix: adviceFor(disruption, circumstances),
+    // The znode that was taken over comes first.
+    ephemerals: [...new Set([deleted?.successor?.path ?? [], deleted?.paths ?? []].flat())],
+    evidence: [
+      ...withCauseRow(cause),
+      ...effectEvidence(disruption, circumstances, deleted),
+      clientEvidence(circumstances.shortTimeout?.line, disruption, t('the timeout of the client')),
+    ],
+  };
+}
+
+const firstEvent = ({ events }: Disruption, kind: ClientEvent['kind']): ClientEvent | undefined =>
+  events.find((event) => event.kind === kind);
+
+function circumstancesOf(disruption: Disruption): Circumstances {
+  const { events, outcome, timeoutMs = 0, requestedMs = 0 } = disruption;
   const reactions = reactionsTo(disruption);
-  const listedPath = events.find(({ kind }) => kind === 'read-timeout')?.path;
-  const leadershipLoss =
-    outcome === 'survived' && reactions.length === 0
-      ? events.find(({ kind }) => kind === 'leadership-lost')
-      : undefined;
-  const clientSideExpiry =
-    outcome === 'expired' ? events.find(({ kind }) => kind === 'expiry-injected') : undefined;
-  const expired = events.find(({ kind }) => kind === 'expired');
+  const isOtherwiseHarmless = outcome === 'survived' && reactions.length === 0;
+  const clientSideExpiry = outcome === 'expired' ? firstEvent(disruption, 'expiry-injected') : undefined;
   // No timeout is long enough for a process that has ended.
   const wasRunning = events.length > 0 || refusalOf(disruption) !== undefined;
   const wasTimeoutCapped = outcome === 'expired' && wasRunning && timeoutMs > 0 && requestedMs > timeoutMs;
@@ -68,11 +99,25 @@ export async function describeDisruption(
   // have kept the session alive.
   const wouldHaveSurvived =
     wasTimeoutCapped &&
-    expired !== undefined &&
+    firstEvent(disruption, 'expired') !== undefined &&
     !clientSideExpiry &&
     disruption.to - disruption.from + disruption.tickMs < requestedMs;
-  const shortTimeout = outcome === 'closed' ? undefined : findShortTimeout(disruption.client, disruption);
-  const details = [
+  return {
+    reactions,
+    listedPath: firstEvent(disruption, 'read-timeout')?.path,
+    leadershipLoss: isOtherwiseHarmless ? firstEvent(disruption, 'leadership-lost') : undefined,
+    clientSideExpiry,
+    shortTimeout: outcome === 'closed' ? undefined : findShortTimeout(disruption.client, disruption),
+    wasTimeoutCapped,
+    wouldHaveSurvived,
+  };
+}
+
+function detailsOf(disruption: DiagnosedDisruption, circumstances: Circumstances): Statement[] {
+  const { cause, timeoutMs = 0, requestedMs = 0 } = disruption;
+  const { shortTimeout, listedPath, clientSideExpiry } = circumstances;
+  return asStatements(
+    'detail',
     cause.detail,
     shortTimeout && shortTimeoutText(shortTimeout),
     isKeeperSession(disruption) &&
@@ -81,32 +126,40 @@ export async function describeDisruption(
         t('Keeper is not ZooKeeper, and Log Lens does not read its logs.'),
       ),
     listedPath && t('The client was waiting for the children of {0}.', quoteLog(listedPath)),
-    wasTimeoutCapped &&
+    circumstances.wasTimeoutCapped &&
       t(
         'The client asked for a timeout of {0}, but the servers granted only {1}.',
         formatDuration(requestedMs),
         formatDuration(timeoutMs),
       ),
-    wouldHaveSurvived && t('The requested timeout would have been long enough.'),
+    circumstances.wouldHaveSurvived && t('The requested timeout would have been long enough.'),
     clientSideExpiry && givingUpSentence(clientSideExpiry, disruption),
-    leadershipLoss && t('The application gave up leadership, although its session lived.'),
-  ];
+    circumstances.leadershipLoss && t('The application gave up leadership, although its session lived.'),
+  );
+}
+
+function isTimeoutInvolved(disruption: DiagnosedDisruption, { reactions }: Circumstances): boolean {
+  const { cause, outcome } = disruption;
+  const [loss] = disruption.events;
+  if (!loss) return false;
+  if (outcome === 'expired' || isOnlyReportedLost(disruption) || isClientPause(cause)) return true;
+  if (loss.kind === 'read-timeout') return true;
+  return loss.kind === 'suspended' && loss.wasConnected && cause.isSymptom === true && reactions.length > 0;
+}
+
+function adviceFor(disruption: DiagnosedDisruption, circumstances: Circumstances): Advice {
+  const { cause, outcome, client, requestedMs = 0 } = disruption;
+  const { reactions, listedPath, shortTimeout, wouldHaveSurvived, leadershipLoss } = circumstances;
+  const program = client?.knownProgram;
   const ownAdvice = outcome === 'expired' ? [] : reactions.flatMap(({ advice }) => advice?.() ?? []);
-  const isTimeoutInvolved =
-    events.length > 0 &&
-    (outcome === 'expired' ||
-      isOnlyReportedLost(disruption) ||
-      isClientPause(cause) ||
-      events[0]?.kind === 'read-timeout' ||
-      (events[0]?.kind === 'suspended' && events[0].wasConnected && cause.isSymptom && reactions.length > 0));
   const timeoutStep: Advice = (deployment, servers) => {
     if (flatSteps(cause.fix(deployment, servers)).some((step) => step.isAboutSessionTimeout))
       return ownAdvice;
-    return isTimeoutInvolved
+    return isTimeoutInvolved(disruption, circumstances)
       ? [ownAdvice, nameSessionTimeout(program, deployment, disruption)]
       : ownAdvice.map((text) => joinSentences(text, sessionTimeoutCap(deployment)));
   };
-  const fix: Advice = (deployment, servers) => [
+  return (deployment, servers) => [
     listedPath &&
       cause.isSymptom &&
       t(
@@ -116,7 +169,7 @@ export async function describeDisruption(
     cause.isSymptom && shortTimeout && correctShortTimeout(),
     cause.fix(deployment, servers),
     !cause.isSymptom && shortTimeout && correctShortTimeout(),
-    cause.isSymptom && disruption.client && showClientLines(disruption.client),
+    cause.isSymptom && client && showClientLines(client),
     timeoutStep(deployment, servers),
     wouldHaveSurvived && [
       changeSetting(deployment, 'all', 'maxSessionTimeout', requestedMs),
@@ -128,31 +181,25 @@ export async function describeDisruption(
         "To keep leadership while the connection is suspended, use Curator's SessionConnectionStateErrorPolicy.",
       ),
   ];
+}
+
+function effectEvidence(
+  disruption: Disruption,
+  { reactions, leadershipLoss, clientSideExpiry }: Circumstances,
+  deleted: DeletedZnodes | undefined,
+): (Evidence | undefined)[] {
+  const expired = firstEvent(disruption, 'expired');
   const expiryTitle = expired?.state
     ? t('the client gave the session up')
     : t('the client learned of the expiry');
-  const losses = deleted ? lossSentences(deleted, disruption, cluster) : [];
-  return {
-    outcome: outcomeSentence(disruption, cluster),
-    details: [...asStatements('guess', cause.suspicion), ...asStatements('detail', ...details)],
-    impact: [...reactions.map(({ sentence }) => sentence), ...losses],
-    headline: namedOutcome(disruption),
-    fix,
-    // The znode that was taken over comes first.
-    ephemerals: [...new Set([deleted?.successor?.path ?? [], deleted?.paths ?? []].flat())],
-    evidence: [
-      ...withCauseRow(cause),
-      ...[
-        ...reactions.map(({ evidence }) => evidence),
-        clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
-        clientEvidence(clientSideExpiry, disruption, t('the client gave the session up')),
-        asEvidence(deleted?.successor, t('the znode was created again')),
-        clientEvidence(expired, disruption, expiryTitle) ??
-          asEvidence(refusalOf(disruption), t('the client learned of the expiry')),
-      ].map((line) => withRole('effect', line)),
-      clientEvidence(shortTimeout?.line, disruption, t('the timeout of the client')),
-    ],
-  };
+  return [
+    ...reactions.map(({ evidence }) => evidence),
+    clientEvidence(leadershipLoss, disruption, t('the application gave up leadership')),
+    clientEvidence(clientSideExpiry, disruption, t('the client gave the session up')),
+    asEvidence(deleted?.successor, t('the znode was created again')),
+    clientEvidence(expired, disruption, expiryTitle) ??
+      asEvidence(refusalOf(disruption), t('the client learned of the expiry')),
+  ].map((line) => withRole('effect', line));
 }
 
 /** Marks the line that shows the fault: a logged one, or the client's own report of a pause or of a dead link. */

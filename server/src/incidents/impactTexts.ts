@@ -9,7 +9,7 @@ import type { Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
-import { MIN_NOTICEABLE_MS, formatBounds, durationBounds } from './boundTexts.ts';
+import { type Bounds, durationBounds, formatBounds, MIN_NOTICEABLE_MS } from './boundTexts.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
 import { endsWithRemoval } from './memberOutages.ts';
@@ -131,26 +131,8 @@ export function recoveryImpact(
   cluster: Cluster,
 ): Impact {
   const { kind, primary, outages, from, to } = incident;
-  const stillOut = outages.filter(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown);
-  if (stillOut.length > 0) {
-    const state = stillOutImpact([...new Set(stillOut.map(({ server }) => server))], subject);
-    // Votes do not date a dropout, but they show for how long it has lasted.
-    const bounds = peerReportOf(primary)?.how === 'looking' ? durationBounds(incident, cluster) : undefined;
-    if (subject === undefined || outages.length > 1 || !bounds || bounds.atLeastMs < MAX_VOTE_GAP_MS)
-      return state;
-    return {
-      ...state,
-      sentence: t('{0} {1}', state.sentence, t('The incident lasted {0}.', formatBounds(bounds))),
-    };
-  }
-  const unfinished = outages.filter(({ isEndUnknown }) => isEndUnknown);
-  if (unfinished.length > 0) {
-    const unknown = { isUnknown: true, short: t('duration unknown') } as const;
-    if (unfinished.every(servesLater)) return { ...unknown, sentence: t('The duration is unknown.') };
-    if (kind === 'not-joined' || unfinished.some(({ server }) => isPartlyLogged(server)))
-      return { ...unknown, sentence: t('The logs do not show the duration or a recovery.') };
-    return { ...unknown, sentence: t('Duration and recovery are unknown, because the logs end too soon.') };
-  }
+  const unfinished = unfinishedImpact(incident, subject, cluster);
+  if (unfinished) return unfinished;
   if (kind === 'flapping') return flappingImpact(incident, subject, cluster);
   const bounds = durationBounds(incident, cluster);
   const duration = formatBounds(bounds);
@@ -198,29 +180,56 @@ export function recoveryImpact(
       sentence: t('The incident was over after {0}.', duration),
       isOnlyLength: true,
     };
-  if (to - from < MIN_NOTICEABLE_MS)
+  return rejoinImpact(incident, subject, bounds);
+}
+
+/** Describes an incident that is not over when the logs end, or whose end they do not show. */
+function unfinishedImpact(
+  incident: DiagnosedIncident,
+  subject: string | undefined,
+  cluster: Cluster,
+): Impact | undefined {
+  const { kind, primary, outages } = incident;
+  const stillOut = outages.filter(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown);
+  if (stillOut.length > 0) {
+    const state = stillOutImpact([...new Set(stillOut.map(({ server }) => server))], subject);
+    // Votes do not date a dropout, but they show for how long it has lasted.
+    const bounds = peerReportOf(primary)?.how === 'looking' ? durationBounds(incident, cluster) : undefined;
+    if (subject === undefined || outages.length > 1 || !bounds || bounds.atLeastMs < MAX_VOTE_GAP_MS)
+      return state;
+    return {
+      ...state,
+      sentence: t('{0} {1}', state.sentence, t('The incident lasted {0}.', formatBounds(bounds))),
+    };
+  }
+  const unfinished = outages.filter(({ isEndUnknown }) => isEndUnknown);
+  if (unfinished.length === 0) return undefined;
+  const unknown = { isUnknown: true, short: t('duration unknown') } as const;
+  if (unfinished.every(servesLater)) return { ...unknown, sentence: t('The duration is unknown.') };
+  if (kind === 'not-joined' || unfinished.some(({ server }) => isPartlyLogged(server)))
+    return { ...unknown, sentence: t('The logs do not show the duration or a recovery.') };
+  return { ...unknown, sentence: t('Duration and recovery are unknown, because the logs end too soon.') };
+}
+
+function rejoinImpact(incident: DiagnosedIncident, subject: string | undefined, bounds: Bounds): Impact {
+  const lengthMs = incident.to - incident.from;
+  if (lengthMs < MIN_NOTICEABLE_MS)
     return subject === undefined
       ? { short: t('all rejoined immediately'), sentence: t('All rejoined immediately.') }
       : { short: t('rejoined immediately'), sentence: t('{0} rejoined immediately.', subject) };
-  return subject === undefined
-    ? {
-        duration,
-        short: t('all rejoined after {0}', duration),
-        sentence:
-          bounds.start === 'assumed'
-            ? t('{0} rejoined after {1}.', t('All'), duration)
-            : t(
-                'All rejoined within {0}.',
-                bounds.start === 'estimate'
-                  ? formatBounds({ ...bounds, atLeastMs: to - from })
-                  : formatDuration(to - from),
-              ),
-      }
-    : {
-        duration,
-        short: t('rejoined after {0}', duration),
-        sentence: rejoinedText(subject, incident, duration),
-      };
+  const duration = formatBounds(bounds);
+  if (subject !== undefined)
+    return {
+      duration,
+      short: t('rejoined after {0}', duration),
+      sentence: rejoinedText(subject, incident, duration),
+    };
+  const short = t('all rejoined after {0}', duration);
+  if (bounds.start === 'assumed')
+    return { duration, short, sentence: t('{0} rejoined after {1}.', t('All'), duration) };
+  const within =
+    bounds.start === 'estimate' ? formatBounds({ ...bounds, atLeastMs: lengthMs }) : formatDuration(lengthMs);
+  return { duration, short, sentence: t('All rejoined within {0}.', within) };
 }
 
 /** Returns the pause with which an incident began, if the headline states its length and the server resumed. */

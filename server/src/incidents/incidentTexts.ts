@@ -68,9 +68,6 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const parts = isEndUnknown || isOnlyPause ? [] : withoutRedundant(recovery, quorum, incident);
   // The heading of the summary says that it is from excerpts, which rarely show a whole outage.
   const { isSparse } = cluster.coverage;
-  const isCauseUnknown = isUnknownCause(cause) && !lastFailure(primary);
-  const unknown = asStatements('detail', unknownText(isCauseUnknown, isEndUnknown));
-  const briefUnknown = isUnknownCause(cause) && unknownText(isCauseUnknown, isEndUnknown && !isSparse);
   const [first = '', ...details] = presentSentences(openingSentences(incident, similar));
   const isQuorumLost = kind === 'quorum-lost';
   const ofQuorum = isQuorumLost ? lostQuorumHeadline(first, incident, cluster) : undefined;
@@ -95,9 +92,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
     ),
     ...parts.map((part) => statementOf(part, !(isSparse && part.isUnknown))),
     ...asStatements('detail', busiestWriter && writerText(busiestWriter)),
-    ...(briefUnknown === unknown[0]?.text
-      ? asBrief(unknown)
-      : [...unknown, ...asBrief(asContext(asStatements('detail', briefUnknown)))]),
+    ...unknownStatements(incident, isEndUnknown, isSparse),
   ];
   return {
     ...(primary.lostRole.role === 'leading' && { firstWasLeader: true }),
@@ -112,6 +107,20 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
       affected > 1 && t('{0} of {1} servers affected', affected, cluster.size),
     ),
   };
+}
+
+/** Says that the cause or the end is unknown. A summary may have another sentence for that. */
+function unknownStatements(
+  incident: DiagnosedIncident,
+  isEndUnknown: boolean,
+  isSparse: boolean,
+): Statement[] {
+  const { cause } = mainCauseOf(incident);
+  const isCauseUnknown = isUnknownCause(cause) && !lastFailure(incident.primary);
+  const unknown = asStatements('detail', unknownText(isCauseUnknown, isEndUnknown));
+  const brief = isUnknownCause(cause) && unknownText(isCauseUnknown, isEndUnknown && !isSparse);
+  if (brief === unknown[0]?.text) return asBrief(unknown);
+  return [...unknown, ...asBrief(asContext(asStatements('detail', brief)))];
 }
 
 const statementOf = ({ sentence, writes }: Impact, isBrief = true): Statement => ({

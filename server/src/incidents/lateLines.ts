@@ -42,8 +42,8 @@ function isSeenByLeader(outage: DiagnosedOutage, cluster: Cluster): boolean {
   const { leader } = leaderLinkOf(outage, cluster);
   const next = leader && periodBegunBy(leader, outage.from + STATE_TOLERANCE_MS);
   const isReported = next?.role === 'looking' && leader?.peerReports?.has(next);
-  const seenUntil = leader?.clockSteppedAt ?? leader?.quietUntil ?? -Infinity;
-  return !isReported && outage.from <= seenUntil + STATE_TOLERANCE_MS;
+  const seenUntil = leader?.clockSteppedAt ?? leader?.quietUntil;
+  return !isReported && seenUntil !== undefined && outage.from <= seenUntil + STATE_TOLERANCE_MS;
 }
 
 /** Whether a follower's process ended, or its own log shows the loss, just as the leader saw a connection close. */

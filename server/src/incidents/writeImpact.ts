@@ -15,6 +15,13 @@ const MIN_ELECTION_MS = 100;
 
 const lengthOf = (spans: readonly Span[]): number => Math.round(totalMs(spans));
 
+/** A leader's pause of unknown start stopped writes for its known length, but at an unknown time. */
+function undatedStops({ from, primary }: GroupedIncident): Span[] {
+  const { pause } = primary.cause;
+  if (!pause?.isLowerBound || primary.lostRole.role !== 'leading') return [];
+  return [{ from, to: Math.min(pause.to, from + primary.server.timeoutMs) }];
+}
+
 /** Adds their impact to incidents in time order. An interruption belongs to the last one that began by then. */
 export function withImpact(incidents: readonly GroupedIncident[], history: History): DiagnosedIncident[] {
   const { cluster } = history;
@@ -35,12 +42,7 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
     );
     const own: WritePhase[] = runs.filter((run) => !isOfLater(run)).flatMap((run) => run.phases);
     const unknown = own.filter(({ writes, isPresumedStopped }) => writes === 'unknown' && !isPresumedStopped);
-    const { pause } = primary.cause;
-    // A leader's pause of unknown start stopped writes for its known length, but at an unknown time.
-    const undated =
-      pause?.isLowerBound && primary.lostRole.role === 'leading' && unknown.length > 0
-        ? [{ from, to: Math.min(pause.to, from + primary.server.timeoutMs) }]
-        : [];
+    const undated = unknown.length > 0 ? undatedStops(incident) : [];
     const noWrites = {
       atLeastMs: Math.max(lengthOf(undated), lengthOf(own.filter(({ writes }) => writes === 'no'))),
       atMostMs: lengthOf(own),

@@ -57,7 +57,8 @@ export class RoleChangeFilter {
         return this.#role !== 'looking' && this.#setRole('looking');
       case 'shows':
         if (this.#hasInferredRole || this.#role !== undefined) return false;
-        [this.#isServing, this.#hasEpoch] = [false, false];
+        this.#isServing = false;
+        this.#hasEpoch = false;
         this.#hasInferredRole = true;
         return true;
       case 'serves':
@@ -96,7 +97,8 @@ export class RoleChangeFilter {
   #setRole(role: Role): true {
     this.#role = role;
     this.#hasSynced = false;
-    [this.#isServing, this.#hasEpoch] = [false, false];
+    this.#isServing = false;
+    this.#hasEpoch = false;
     return true;
   }
 }

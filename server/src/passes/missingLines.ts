@@ -58,17 +58,19 @@ export class MissingLineDetector {
     this.#hasOtherLines ||= !isVote && (!change || !statesRole(change));
     if (record) this.#followElections(change, stamp, record.message);
     this.#hasRoleSigns ||= isVote || change?.kind === 'shows';
-    this.#hasLeaderLines ||= change?.kind === 'met-peer';
-    this.#becameLeader ||=
-      (change?.kind === 'role' || change?.kind === 'has-role') && change.role === 'leading';
-    if (!change || change.kind === 'shows' || change.kind.startsWith('lost-') || change.kind === 'met-peer')
-      return;
+    if (change) this.#followRoles(change, stamp);
+  }
+
+  #followRoles(change: RoleChange, stamp: number): void {
+    const takenRole = change.kind === 'role' || change.kind === 'has-role' ? change.role : undefined;
+    this.#hasLeaderLines ||= change.kind === 'met-peer';
+    this.#becameLeader ||= takenRole === 'leading';
+    if (change.kind === 'shows' || change.kind.startsWith('lost-') || change.kind === 'met-peer') return;
     this.#lostAt = NaN;
     if (change.kind === 'lost' && isLearner(change.role)) {
       this.#losses++;
       this.#lostAt = stamp;
-    } else if ((change.kind === 'role' || change.kind === 'has-role') && isLearner(change.role))
-      this.#joins++;
+    } else if (isLearner(takenRole)) this.#joins++;
   }
 
   #followElections(change: RoleChange | undefined, stamp: number, message: string): void {
@@ -79,7 +81,10 @@ export class MissingLineDetector {
       this.#lookingAt = stamp;
     } else if (message.startsWith('New election')) this.#steps.votes++;
     else if (VOTE_IN_ROLE.test(message)) this.#awaitsRole = !Number.isNaN(this.#lookingAt);
-    else if (change && endsElection(change)) [this.#lookingAt, this.#awaitsRole] = [NaN, false];
+    else if (change && endsElection(change)) {
+      this.#lookingAt = NaN;
+      this.#awaitsRole = false;
+    }
   }
 
   /** Marks a gap in the input: the next record does not directly follow the previous one. */

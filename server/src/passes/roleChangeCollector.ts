@@ -49,8 +49,10 @@ export const MAX_CONFIRMATION_MS = 10_000;
 export const isAnnouncement = (change: RoleChange | undefined): boolean =>
   change !== undefined && 'isAnnouncement' in change;
 
-const roleAfter = (change: RoleChange): Role | undefined =>
-  change.kind === 'lost' ? 'looking' : change.kind === 'role' ? change.role : undefined;
+function roleAfter(change: RoleChange): Role | undefined {
+  if (change.kind === 'lost') return 'looking';
+  return change.kind === 'role' ? change.role : undefined;
+}
 
 /** Whether a change only repeats the one that announced it. */
 const confirms = ({ change, stamp }: FoundRoleChange, last: FoundRoleChange | undefined): boolean =>

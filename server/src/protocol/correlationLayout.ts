@@ -354,8 +354,10 @@ function serverRow(
   return isListed ? { ...row, ...listedAbove() } : { ...row, status: routineText(main) };
 }
 
-export const moreLinesText = (count: number): string =>
-  count === 0 ? t('No more lines') : count === 1 ? t('1 more line') : t('{0} more lines', count);
+export function moreLinesText(count: number): string {
+  if (count === 0) return t('No more lines');
+  return count === 1 ? t('1 more line') : t('{0} more lines', count);
+}
 
 export const otherLogsText = (count: number): string =>
   t(count === 1 ? '{0} other log' : '{0} other logs', count);

@@ -130,6 +130,15 @@ export const problemOf = (
   problems: readonly Problem[],
 ): Problem | undefined => (problem === undefined ? undefined : problems[problem]);
 
+/** Returns the problem that an entry of the summary is about, or else the latest of its incidents. */
+export function latestFindingOf(
+  entry: SummaryEntry,
+  { incidents, problems }: Pick<IncidentsAnswer, 'incidents' | 'problems'>,
+): ListedFinding | undefined {
+  const latest = entry.incidents.at(-1);
+  return latest === undefined ? problemOf(entry, problems) : incidents[latest];
+}
+
 /** Three or more incidents with the same cause and server. The cause may be unknown. */
 export interface Recurrence {
   findingType: 'recurrence';

@@ -75,7 +75,8 @@ async function detectFile(file: string, settings: Settings, zones: KnownZones): 
   const { first, head, whole } = await readFileStart(file).catch((error: unknown) => {
     throw new UsageError(`${file}: ${readingProblem(error)}`);
   });
-  const [best, ...others] = recogniseAll(head);
+  const candidates = recogniseAll(head);
+  const [best, ...others] = candidates;
   const supported = best && best.confidence >= 0.5 && best.dialect ? best : undefined;
   const accepted = supported ?? detectGenericLog(head);
   const parts = supported?.dialect ? partsIn(head, { ...supported, dialect: supported.dialect }) : [];
@@ -87,7 +88,7 @@ async function detectFile(file: string, settings: Settings, zones: KnownZones): 
     dialect: accepted?.dialect?.name ?? null,
     reason: reason ?? t('not recognised'),
     ...(reason === undefined && { lacksReason: true }),
-    refusals: (supported ? others : best ? [best, ...others] : []).map(({ format, reason }) => ({
+    refusals: (supported ? others : candidates).map(({ format, reason }) => ({
       format: format.id,
       reason,
     })),

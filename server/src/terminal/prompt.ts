@@ -5,6 +5,7 @@ import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { incidents } from '../features/incidents/incidents.ts';
 import { only } from '../log/listsBy.ts';
 import type { Correlation } from '../protocol/correlation.ts';
+import { latestFindingOf } from '../protocol/incidents.ts';
 import { decodeText } from '../reading/text/decodeText.ts';
 import { FileNames } from '../workspace/fileNames.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
@@ -41,9 +42,10 @@ export async function promptWithoutTime(args: Arguments): Promise<string> {
   const { snapshot } = withOtherPrograms(await openPaths(args.paths, args.settings));
   await readServerLogs(snapshot, reportReadProgress);
   const { summary, incidents: outages, problems } = await incidents(snapshot, { isBrief: true });
+  const [worst] = summary;
   const finding =
     args.incident === undefined
-      ? (outages[summary[0]?.incidents.at(-1) ?? -1] ?? problems[summary[0]?.problem ?? -1])
+      ? worst && latestFindingOf(worst, { incidents: outages, problems })
       : [...outages, ...problems][args.incident - 1];
   const ofLog = !finding && (await ofText(MAX_TEXT_BYTES));
   if (ofLog) return ofLog;

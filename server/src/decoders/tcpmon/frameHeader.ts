@@ -8,6 +8,11 @@ export const FRAME_START_BYTES = 32;
 /** The largest body that is read: sixty times that of a host with 5,540 sockets. */
 export const MAX_BODY_BYTES = 64 << 20;
 
+/** The protobuf tags of the three kinds of content: fields 1 to 3, each with a length. */
+const CONTENT_TAGS = [0x0a, 0x12, 0x1a];
+/** The tag of a content's first field, a varint. */
+const TIMESTAMP_TAG = 0x08;
+
 /** Whether a frame's magic number, 0xADDE in little endian, is at `at`. */
 export const hasMagic = (bytes: Uint8Array, at = 0): boolean => bytes[at] === 0xde && bytes[at + 1] === 0xad;
 
@@ -28,19 +33,19 @@ export function parseFrameStart(
 ): { readonly length: number; readonly kind: FrameKind; readonly second: number } | undefined {
   const length = bodyLength(bytes);
   if (length === undefined || length === 0 || length > MAX_BODY_BYTES) return undefined;
-  const kind = bytes[FRAME_HEADER_BYTES] ?? 0;
-  if (kind !== 0x0a && kind !== 0x12 && kind !== 0x1a) return undefined;
+  const tag = bytes[FRAME_HEADER_BYTES];
+  if (tag === undefined || !CONTENT_TAGS.includes(tag)) return undefined;
   const contentLength = varintAt(bytes, FRAME_HEADER_BYTES + 1);
   // Later versions of tcpmon may add fields after the content.
   if (
     !contentLength ||
     contentLength.value + contentLength.next - FRAME_HEADER_BYTES > length ||
-    bytes[contentLength.next] !== 0x08
+    bytes[contentLength.next] !== TIMESTAMP_TAG
   )
     return undefined;
   const timestamp = varintAt(bytes, contentLength.next + 1);
   return timestamp && isPlausibleSecond(timestamp.value)
-    ? { length, kind: (kind >> 3) as FrameKind, second: timestamp.value }
+    ? { length, kind: (tag >> 3) as FrameKind, second: timestamp.value }
     : undefined;
 }
 

@@ -49,33 +49,38 @@ export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Abs
 
 function startOf(outage: ExplainedOutage): Absence['start'] {
   const { server, from, nextRole, isStartUnknown, silentSince, cause } = outage;
-  const report = peerReportOf(outage);
   if (isStartUnknown || silentSince !== undefined || cause?.pause?.isLowerBound) return 'latest';
-  // A start after the last record was calculated from a peer's timeout.
-  if (
-    nextRole.startsAtLastRecord &&
-    from > nextRole.from &&
-    nextRole.downBy === undefined &&
-    !server.isTimeoutAssumed
-  )
-    return 'estimate';
-  if (nextRole.startsAtLastRecord) return nextRole.downBy === from ? 'exact' : 'earliest';
+  if (nextRole.startsAtLastRecord) {
+    // A start after the last record was calculated from a peer's timeout.
+    if (from > nextRole.from && nextRole.downBy === undefined && !server.isTimeoutAssumed) return 'estimate';
+    return nextRole.downBy === from ? 'exact' : 'earliest';
+  }
   if (cause?.pause || outage.stall) return 'exact';
-  if (report?.how === 'looking' || report?.how === 'missed') return 'latest';
+  if (isReportedLate(outage)) return 'latest';
+  if (from === noticedAt(outage)) return 'exact';
+  return restsOnAssumedTimeout(outage) ? 'assumed' : 'estimate';
+}
+
+/** Whether a peer's report shows only that the outage had begun by then. */
+function isReportedLate(outage: ServerOutage): boolean {
+  const how = peerReportOf(outage)?.how;
+  if (how === 'looking' || how === 'missed') return true;
   // A learner that hangs up while its process goes on has usually waited for its timeout first.
-  if (
-    report?.how === 'hung-up' &&
+  return (
+    how === 'hung-up' &&
     outage.lostRole.role !== 'leading' &&
     !outage.isOpen &&
-    periodsBegunIn(server, 'down', outage).length === 0
-  )
-    return 'latest';
-  if (from === noticedAt(outage)) return 'exact';
+    periodsBegunIn(outage.server, 'down', outage).length === 0
+  );
+}
+
+/** Whether the start was calculated from a timeout whose length no log or configuration states. */
+function restsOnAssumedTimeout(outage: ServerOutage): boolean {
+  const { server, from, nextRole } = outage;
+  const report = peerReportOf(outage);
   const { isTimeoutAssumed, timeoutMs } = report?.reporter ?? server;
-  return (isTimeoutAssumed && report?.how === 'silence') ||
-    (isTimeoutAssumed && Math.abs(nextRole.from - from - timeoutMs) <= STATE_TOLERANCE_MS)
-    ? 'assumed'
-    : 'estimate';
+  if (!isTimeoutAssumed) return false;
+  return report?.how === 'silence' || Math.abs(nextRole.from - from - timeoutMs) <= STATE_TOLERANCE_MS;
 }
 
 /** Whether an outage may not have begun yet at a moment, and its start is too vague to be shown as one time. */

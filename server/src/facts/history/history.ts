@@ -4,6 +4,7 @@ import { type Span, instant } from '../../log/instant.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { membershipOf } from '../../workspace/nodes/membership.ts';
 import type { QuorumMember } from '../../workspace/nodes/quorums.ts';
+import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, type Server, isServing, MAX_UNLOGGED_MS } from '../cluster.ts';
 import { hasFailedAtEnd } from '../containers/finalEnds.ts';
 import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } from '../outages/outages.ts';
@@ -148,19 +149,20 @@ export class History {
       return { ...state, serving: at < period.from ? 'unknown' : 'no' };
     if (!period || absence || !isServing(period) || period.role === 'leading' || period.role === 'standalone')
       return state;
-    if (!isLogged && leader?.period && at < (leader.server.quietUntil ?? at)) {
-      const hasJoined =
-        period.from >= electedAt(leader) - STATE_TOLERANCE_MS ||
-        (period.knownUntil ?? period.to) > electedAt(leader) + STATE_TOLERANCE_MS;
-      if (hasJoined) return { ...state, serving: 'yes', process: 'running' };
-    }
-    const followed = serving === 'yes' ? leadershipFollowedIn(period, this.cluster) : undefined;
-    const itsLeader = followed && states.find(({ server }) => server === followed.server);
+    if (!isLogged && leader && isKeptBy(leader, period, at))
+      return { ...state, serving: 'yes', process: 'running' };
+    if (serving !== 'yes' || !this.#hasLostLeader(period, states)) return state;
+    return { ...state, serving: isLogged ? 'no' : 'unknown' };
+  }
+
+  /** Whether the leader that a learner followed in a period is out, or in another term. */
+  #hasLostLeader(period: RolePeriod, states: readonly State[]): boolean {
+    const followed = leadershipFollowedIn(period, this.cluster);
+    const leader = followed && states.find(({ server }) => server === followed.server);
+    if (!leader) return false;
     // Nobody joins a leader that is out, so the learner has another one.
-    if (itsLeader?.absence && itsLeader.absence.certain.from + STATE_TOLERANCE_MS < period.from) return state;
-    const isGone =
-      itsLeader?.serving === 'no' || (itsLeader?.serving === 'yes' && itsLeader.period !== followed?.period);
-    return isGone ? { ...state, serving: isLogged ? 'no' : 'unknown' } : state;
+    if (leader.absence && leader.absence.certain.from + STATE_TOLERANCE_MS < period.from) return false;
+    return leader.serving === 'no' || (leader.serving === 'yes' && leader.period !== followed.period);
   }
 
   /** The whole history in time order, without gaps. */
@@ -312,4 +314,14 @@ export function finalStateOf(server: Server, cluster: Cluster): State | undefine
   return last?.absence
     ? last
     : historyOf(cluster).stateAt(server, Math.min(end, outagesIn(cluster).shutdownAt - 1));
+}
+
+/** Whether a learner has joined this leader, whose log would show its loss. */
+function isKeptBy(leader: State, period: RolePeriod, at: number): boolean {
+  const { quietUntil } = leader.server;
+  if (!leader.period || quietUntil === undefined || at >= quietUntil) return false;
+  return (
+    period.from >= electedAt(leader) - STATE_TOLERANCE_MS ||
+    (period.knownUntil ?? period.to) > electedAt(leader) + STATE_TOLERANCE_MS
+  );
 }

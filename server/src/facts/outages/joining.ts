@@ -278,7 +278,15 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<JoinWa
   const stated = statedOutages(cluster).findLast(
     (outage) => outage.server === server && outage.stated.nextRole,
   );
-  const joinedAt = (observed?.role === 'leading' ? observed.servingFrom : stated?.to) ?? -Infinity;
+  const joinedAt = observed?.role === 'leading' ? observed.servingFrom : stated?.to;
+  const lastElectedAt = electedAt.at(-1);
+  const hasJoinedSince = (lastSign: number): boolean =>
+    (joinedAt !== undefined && lastSign < joinedAt + STATE_TOLERANCE_MS) ||
+    (lastElectedAt !== undefined && lastSign <= lastElectedAt);
+  const isStillRefusing = (lastSign: number, times: readonly number[]): boolean => {
+    const usualGapMs = lastSign - (times.findLast((at) => at < lastSign) ?? lastSign);
+    return (span?.to ?? lastSign) - lastSign <= STATE_TOLERANCE_MS + usualGapMs && !hasEpochBegun(lastSign);
+  };
   const waits = runs.flatMap((run): JoinWait[] => {
     const first = run[0];
     const last = run.at(-1);
@@ -304,15 +312,11 @@ async function waitsByMessages(server: Server, cluster: Cluster): Promise<JoinWa
     const isFailing = [...signs, ...failures].some(
       (sign) => last.at - sign.at <= timeoutMs && !refusesClient(sign) && sign.kind !== 'role-lost',
     );
-    const usualGapMs = lastSign - (times.findLast((at) => at < lastSign) ?? lastSign);
-    const isRefusing =
-      (span?.to ?? lastSign) - lastSign <= STATE_TOLERANCE_MS + usualGapMs && !hasEpochBegun(lastSign);
-    const hasJoined = lastSign < joinedAt + STATE_TOLERANCE_MS || lastSign <= (electedAt.at(-1) ?? -Infinity);
     // In a filtered log, an error proves only its own moment, unless its exception shows a lasting fault.
     const isLasting =
       shownMs >= timeoutMs || (isProven && !isPartlyLogged(server)) || failures.some(isKnownThreadDeath);
-    const isOpen =
-      isLast && isLasting && !hasJoined && last.at - lastSign <= timeoutMs && (isFailing || isRefusing);
+    const goesOn = last.at - lastSign <= timeoutMs && (isFailing || isStillRefusing(lastSign, times));
+    const isOpen = isLast && isLasting && goesOn && !hasJoinedSince(lastSign);
     const to = isOpen ? logSpan.to : lastSign;
     return [
       {

@@ -10,7 +10,7 @@ import {
   STATE_TOLERANCE_MS,
   unwatchedMs,
 } from '../history/coverage.ts';
-import { type Peer, type PeerObservation } from './peerObservations.ts';
+import type { Peer, PeerObservation } from './peerObservations.ts';
 import { periodsEndingAfter } from './periods.ts';
 
 /** In a long search for a leader, a server waits a minute before it repeats its vote. In ms, less some jitter. */
@@ -72,23 +72,12 @@ class RoleInference {
   }
 
   addService(observation: PeerObservation): void {
-    const { at, until = at, role, vote, epoch, onlyConfirms } = observation;
-    let { startBound } = observation;
+    const { at, until = at, role, vote, epoch, onlyConfirms, startBound } = observation;
     const current = this.periods.at(-1);
     if (current?.role === role && isServing(current)) {
       // Neither a follower's vote nor its next join shows that it was following all the time.
       if (startBound && role === 'following') return;
-      // Rounds begin anew when all servers restart, but the epoch in their votes has grown.
-      const isElectedAgain =
-        vote?.kind === 'looking' &&
-        at > current.knownUntil &&
-        Number(vote.epoch) > Number(this.#election?.epoch);
-      if (
-        role === 'leading' &&
-        !isElectedAgain &&
-        !differ(vote?.round, this.#election?.round) &&
-        !differ(epoch, current.epoch)
-      ) {
+      if (role === 'leading' && this.#isSameTerm(observation, current)) {
         current.knownUntil = Math.max(current.knownUntil, until);
         return;
       }
@@ -96,62 +85,94 @@ class RoleInference {
     const isNews = current && !isServing(current) && this.#hasLateLeaderLog(current.knownUntil, at);
     if (onlyConfirms && (role === 'leading' || (current && !isNews))) return;
     if (startBound === 'earliest' && current && (current.role === 'down' || isServing(current))) return;
-    // Its last vote did not show that it had won.
-    const hasWon = current?.role === 'following' && current.startBound === 'latest' && role === 'leading';
-    if ((hasWon || current?.startBound === 'earliest') && at - current.from < STATE_TOLERANCE_MS) {
-      this.periods.pop();
-      this.#mayHaveServed = hasWon;
-    }
+    if (current) this.#dropIfSuperseded(current, observation);
     const outage = this.periods.at(-1);
-    if (outage && !isServing(outage)) {
-      if (startBound === 'latest' && at - outage.knownUntil <= STATE_TOLERANCE_MS)
-        startBound = role === 'leading' ? undefined : 'earliest';
-      // A start that no vote shows may have been followed by a join of the previous leader.
-      const term = periodAt(observation.reporter, at);
-      this.#mayHaveServed ||=
-        outage.role === 'down' &&
-        term?.role === 'leading' &&
-        term.from > outage.knownUntil + 2 * STATE_TOLERANCE_MS;
-      if (startBound !== 'latest') this.#confirmOutage(outage, at);
-      if (this.#mayHaveServed) startBound = 'latest';
-    }
+    const bound = outage && !isServing(outage) ? this.#endOutage(outage, observation) : startBound;
     this.#mayHaveServed = false;
     this.#lastGap = undefined;
     this.#election = vote;
     const period = this.#begin(observation);
-    Object.assign(period, { servingFrom: period.from, startBound }, epoch !== undefined && { epoch });
+    Object.assign(period, { servingFrom: period.from, startBound: bound }, epoch !== undefined && { epoch });
+  }
+
+  /** Whether a sign that the server leads belongs to its current term. */
+  #isSameTerm({ at, vote, epoch }: PeerObservation, term: InferredPeriod): boolean {
+    // Rounds begin anew when all servers restart, but the epoch in their votes has grown.
+    const isElectedAgain =
+      vote?.kind === 'looking' && at > term.knownUntil && Number(vote.epoch) > Number(this.#election?.epoch);
+    return !isElectedAgain && !differ(vote?.round, this.#election?.round) && !differ(epoch, term.epoch);
+  }
+
+  /** Drops the current period if it has only just begun, and a better sign replaces it. */
+  #dropIfSuperseded(current: InferredPeriod, { at, role }: PeerObservation): void {
+    // Its last vote did not show that it had won.
+    const hasWon = current.role === 'following' && current.startBound === 'latest' && role === 'leading';
+    if ((hasWon || current.startBound === 'earliest') && at - current.from < STATE_TOLERANCE_MS) {
+      this.periods.pop();
+      this.#mayHaveServed = hasWon;
+    }
+  }
+
+  /** Ends an outage at a sign of service. Returns what the time of that sign is for the start of the service. */
+  #endOutage(outage: InferredPeriod, observation: PeerObservation): PeerObservation['startBound'] {
+    const { at, role, reporter } = observation;
+    let { startBound } = observation;
+    if (startBound === 'latest' && at - outage.knownUntil <= STATE_TOLERANCE_MS)
+      startBound = role === 'leading' ? undefined : 'earliest';
+    // A start that no vote shows may have been followed by a join of the previous leader.
+    const term = periodAt(reporter, at);
+    this.#mayHaveServed ||=
+      outage.role === 'down' &&
+      term?.role === 'leading' &&
+      term.from > outage.knownUntil + 2 * STATE_TOLERANCE_MS;
+    if (startBound !== 'latest') this.#confirmOutage(outage, at);
+    return this.#mayHaveServed ? 'latest' : startBound;
   }
 
   addAbsence(observation: PeerObservation): void {
-    const { at, until = at, role, how, vote, onlyConfirms, reporter } = observation;
-    const service = this.periods.at(-1);
-    if (onlyConfirms && (!service || isServing(service))) return;
-    if (service && isServing(service)) {
-      if (this.#isQueuedVote(observation, service)) return;
-      const hasFailed = this.#disproves(observation, service);
-      this.#voteGapMs = hasFailed && vote ? at - (this.#lastVote?.at ?? at) : 0;
-      if (!hasFailed) this.#searchRound = undefined;
-      if (hasFailed) this.periods.pop();
-      else if (vote) this.#addMissedEpoch(observation, service);
-      // A leader that drops it as a follower does not show that it was still the leader itself.
-      else if (how !== 'ended' && !(service.role === 'leading' && periodAt(reporter, at)?.role === 'leading'))
-        service.knownUntil = observation.doubtfulFrom ?? at;
-    } else if (service) this.#checkForUnseenJoin(observation, service);
+    const { role, vote, onlyConfirms } = observation;
+    const last = this.periods.at(-1);
+    if (onlyConfirms && (!last || isServing(last))) return;
+    if (last && isServing(last)) {
+      if (this.#isQueuedVote(observation, last)) return;
+      this.#endService(last, observation);
+    } else if (last) this.#checkForUnseenJoin(observation, last);
     if (vote) this.#lastVote = observation;
     if (role === 'down') this.#searchRound = undefined;
     else if (vote?.round !== undefined) this.#searchRound = Math.max(vote.round, this.#searchRound ?? 0);
     const current = this.periods.at(-1);
-    if (current && !isServing(current)) {
-      // Only a vote shows that a server which was down or silent is running.
-      const isBack = how === 'looking' && processIn(current, this.peerReports.get(current)) !== 'running';
-      if (observation.isDelayed) return;
-      // A leader that was cut off finds its old connections closed when it returns.
-      if (how === 'ended' && isSeenOnlyByFormerLeader({ from: current.knownUntil, to: at }, this.#witnesses))
-        return;
-      this.#confirmOutage(current, until);
-      if (role === 'down' ? current.role === 'down' : !isBack && !isJoining(current)) return;
+    if (current && !isServing(current)) this.#continueOutage(current, observation);
+    else this.#begin(observation);
+  }
+
+  /** Ends a period of service at a sign of absence, or drops it if that sign disproves it. */
+  #endService(service: InferredPeriod, observation: PeerObservation): void {
+    const { at, how, vote, reporter } = observation;
+    const hasFailed = this.#disproves(observation, service);
+    this.#voteGapMs = hasFailed && vote ? at - (this.#lastVote?.at ?? at) : 0;
+    if (hasFailed) {
+      this.periods.pop();
+      return;
     }
-    this.#begin(observation);
+    this.#searchRound = undefined;
+    if (vote) this.#addMissedEpoch(observation, service);
+    // A leader that drops it as a follower does not show that it was still the leader itself.
+    else if (how !== 'ended' && !(service.role === 'leading' && periodAt(reporter, at)?.role === 'leading'))
+      service.knownUntil = observation.doubtfulFrom ?? at;
+  }
+
+  /** Extends an outage to a further sign of absence. A new period begins if the state of the process changed. */
+  #continueOutage(outage: InferredPeriod, observation: PeerObservation): void {
+    const { at, until = at, role, how, isDelayed } = observation;
+    if (isDelayed) return;
+    // A leader that was cut off finds its old connections closed when it returns.
+    if (how === 'ended' && isSeenOnlyByFormerLeader({ from: outage.knownUntil, to: at }, this.#witnesses))
+      return;
+    // Only a vote shows that a server which was down or silent is running.
+    const isBack = how === 'looking' && processIn(outage, this.peerReports.get(outage)) !== 'running';
+    this.#confirmOutage(outage, until);
+    const hasChanged = role === 'down' ? outage.role !== 'down' : isBack || isJoining(outage);
+    if (hasChanged) this.#begin(observation);
   }
 
   /** A line that is written long after a process ended comes from a new one. */

@@ -66,7 +66,8 @@ export const isInFlood = (message: LoggedMessage, line: number): boolean =>
   );
 
 function rise(readings: readonly Reading[], measure: number): Deviation | undefined {
-  const [factor, floor] = measure === RATE ? [RATE_FACTOR, MIN_USUAL_RATE] : [NUMBER_FACTOR, 1];
+  const factor = measure === RATE ? RATE_FACTOR : NUMBER_FACTOR;
+  const floor = measure === RATE ? MIN_USUAL_RATE : 1;
   const ranges = readings.map(({ value, lowest, occurrence }) => ({
     high: Math.max(value, floor),
     low: lowest,

@@ -7,7 +7,7 @@ import type { LifeStep } from '../../workspace/sessions/sessionLife.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { CLEANUP_MS, findClientEnds } from '../ends/clientEnds.ts';
 import { resetBefore } from './aftermath.ts';
-import { type ClientEvent, type ClientLog, type ClientSession } from './clientLogs.ts';
+import type { ClientEvent, ClientLog, ClientSession } from './clientLogs.ts';
 import { type Disruption, type KnownOutage, READ_TIMEOUT_SHARE, refusalOf, TICK_MS } from './disruption.ts';
 import { type Episode, episodesOf, MAX_FAILURE_GAP_MS, silenceBefore } from './episodes.ts';
 import { noticesBetween } from './eventsBetween.ts';
@@ -30,6 +30,15 @@ const CLOSES: ReadonlySet<SessionStepKind> = new Set(['closing', 'close-committe
 export const negotiatedTimeout = ({ life, session }: SessionRecords): number | undefined =>
   session?.negotiatedMs ?? life.findLast((step) => step.timeoutMs)?.timeoutMs;
 
+/** A session, and what is known of its ensemble. */
+interface SessionContext {
+  readonly records: SessionRecords;
+  readonly cluster: Cluster;
+  readonly outages: readonly KnownOutage[];
+  readonly timeoutMs: number | undefined;
+  readonly tickMs: number;
+}
+
 /** Finds the disruptions of a session from the client's and the servers' lines, in time order. */
 export async function findDisruptions(
   records: SessionRecords,
@@ -37,15 +46,38 @@ export async function findDisruptions(
   outages: readonly KnownOutage[],
 ): Promise<Disruption[]> {
   const { id, life, client, session } = records;
-  const timeoutMs = negotiatedTimeout(records);
   // A leader pings twice in each tick.
   const tickMs = 2 * Math.max(0, ...cluster.servers.map(({ pingMs }) => pingMs)) || TICK_MS;
-  const disruptionOf = (
-    span: Interval,
-    outcome: SessionOutcome,
-    events: Episode['events'],
-    end?: LifeStep,
-  ): Disruption => ({
+  const context = { records, cluster, outages, timeoutMs: negotiatedTimeout(records), tickMs };
+  const expiry = life.find(({ kind, doubt }) => EXPIRIES.has(kind) && !doubt);
+  const close = findClose(life);
+  const episodes = (session ? episodesOf(session) : []).map((episode) =>
+    !episode.isOver && expiry && isOutlived(context, episode, expiry)
+      ? { ...episode, isOver: true }
+      : episode,
+  );
+  const openEpisode = episodes.at(-1)?.isOver === false ? episodes.pop() : undefined;
+  const disruptions = episodes.map((episode) => {
+    const outcome = episode.isOver ? 'survived' : (outcomeOf(episode, records, tickMs) ?? 'refused');
+    return disruptionOf(context, episode, outcome, episode.events);
+  });
+  const drops = client || id === undefined ? undefined : await oversizedRequests(id, cluster);
+  if (drops && life.some((step) => step.at > drops.from && (step.kind === 'moved' || step === close)))
+    disruptions.push(disruptionOf(context, drops, 'survived', []));
+  if (expiry)
+    return [...disruptions, await withClientEnd(disruptionUntil(context, expiry, openEpisode), cluster)];
+  return [...disruptions, ...(await lastWithoutExpiry(context, openEpisode, close))];
+}
+
+function disruptionOf(
+  { records, cluster, outages, timeoutMs, tickMs }: SessionContext,
+  span: Interval,
+  outcome: SessionOutcome,
+  events: Episode['events'],
+  end?: LifeStep,
+): Disruption {
+  const { id, life, client, session } = records;
+  return {
     from: span.from,
     to: span.to,
     id,
@@ -62,58 +94,63 @@ export async function findDisruptions(
     outages: outages.filter(
       ({ from, to }) => from <= span.to + CLOCK_TOLERANCE_MS && to >= span.from - 2 * CLOCK_TOLERANCE_MS,
     ),
-  });
+  };
+}
 
-  const expiry = life.find(({ kind, doubt }) => EXPIRIES.has(kind) && !doubt);
-  // Servers also log a close when they expire a session, so it counts as the client's close only if no expiry
-  // can have caused it.
-  const isOnlyClosed = !life.some(({ kind, doubt }) => /expir|by-server/.test(kind) && !doubt?.isCertain);
-  const close = isOnlyClosed ? life.find(({ kind, doubt }) => CLOSES.has(kind) && !doubt) : undefined;
-  // The servers must have heard from a client again if they kept its session long after its last failure.
-  const isOutlived = (episode: Episode): boolean =>
-    expiry !== undefined &&
-    timeoutMs !== undefined &&
-    expiry.at - timeoutMs - episode.to > MAX_FAILURE_GAP_MS &&
-    outcomeOf(episode, records, tickMs) !== 'expired' &&
-    !outages.some(({ from, to }) => from <= expiry.at && to >= episode.to + MAX_FAILURE_GAP_MS);
-  const episodes = (session ? episodesOf(session) : []).map((episode) =>
-    !episode.isOver && isOutlived(episode) ? { ...episode, isOver: true } : episode,
-  );
-  const openEpisode = episodes.at(-1)?.isOver === false ? episodes.pop() : undefined;
-  const disruptions = episodes.map((episode) =>
-    disruptionOf(
-      episode,
-      episode.isOver ? 'survived' : (outcomeOf(episode, records, tickMs) ?? 'refused'),
-      episode.events,
-    ),
-  );
-  const drops = client || id === undefined ? undefined : await oversizedRequests(id, cluster);
-  if (drops && life.some((step) => step.at > drops.from && (step.kind === 'moved' || step === close)))
-    disruptions.push(disruptionOf(drops, 'survived', []));
+/** Finds the client's close. Servers also log one when they expire a session, so no expiry may have caused it. */
+function findClose(life: SessionRecords['life']): LifeStep | undefined {
+  if (life.some(({ kind, doubt }) => /expir|by-server/.test(kind) && !doubt?.isCertain)) return undefined;
+  return life.find(({ kind, doubt }) => CLOSES.has(kind) && !doubt);
+}
 
-  if (expiry) {
-    const lastHeard = shift(expiry.at, -(timeoutMs ?? 0));
-    const noticedAt = openEpisode?.to ?? refusalOf({ life, end: expiry })?.at ?? expiry.at;
-    const before = openEpisode ? undefined : resetBefore(expiry.at, timeoutMs ?? 0, cluster);
-    const reset = before && !hasConnectedSince(before.at, records) ? before : undefined;
-    const from = instant(Math.min(openEpisode?.from ?? reset?.at ?? lastHeard, lastHeard));
-    const span = { from, to: instant(Math.max(noticedAt, expiry.at)) };
-    const expired = { ...disruptionOf(span, 'expired', openEpisode?.events ?? [], expiry), reset };
-    return [...disruptions, await withClientEnd(expired, cluster)];
-  }
+/** The servers must have heard from a client again if they kept its session long after its last failure. */
+const isOutlived = (
+  { records, outages, timeoutMs, tickMs }: SessionContext,
+  episode: Episode,
+  expiry: LifeStep,
+): boolean =>
+  timeoutMs !== undefined &&
+  expiry.at - timeoutMs - episode.to > MAX_FAILURE_GAP_MS &&
+  outcomeOf(episode, records, tickMs) !== 'expired' &&
+  !outages.some(({ from, to }) => from <= expiry.at && to >= episode.to + MAX_FAILURE_GAP_MS);
+
+/** Returns the disruption that ended in an expiry, from the last contact until the client learned of it. */
+function disruptionUntil(
+  context: SessionContext,
+  expiry: LifeStep,
+  openEpisode: Episode | undefined,
+): Disruption {
+  const { records, cluster, timeoutMs = 0 } = context;
+  const lastHeard = shift(expiry.at, -timeoutMs);
+  const noticedAt = openEpisode?.to ?? refusalOf({ life: records.life, end: expiry })?.at ?? expiry.at;
+  const before = openEpisode ? undefined : resetBefore(expiry.at, timeoutMs, cluster);
+  const reset = before && !hasConnectedSince(before.at, records) ? before : undefined;
+  const from = instant(Math.min(openEpisode?.from ?? reset?.at ?? lastHeard, lastHeard));
+  const span = { from, to: instant(Math.max(noticedAt, expiry.at)) };
+  return { ...disruptionOf(context, span, 'expired', openEpisode?.events ?? [], expiry), reset };
+}
+
+/** Returns how a session ended if no server logged its expiry: its last failures, its close, or both. */
+async function lastWithoutExpiry(
+  context: SessionContext,
+  openEpisode: Episode | undefined,
+  close: LifeStep | undefined,
+): Promise<Disruption[]> {
+  const { records, cluster, tickMs } = context;
+  const disruptions: Disruption[] = [];
   const outcome =
     openEpisode &&
     (outcomeOf(openEpisode, records, tickMs) ??
       (!close && isUnintended(openEpisode) ? 'refused' : undefined));
   if (openEpisode && outcome)
-    disruptions.push(await withClientEnd(disruptionOf(openEpisode, outcome, openEpisode.events), cluster));
-  const closedEvent = session?.events.find(({ kind }) => kind === 'closed');
-  const closedAt = close?.at ?? (outcome ? undefined : closedEvent?.at);
-  if (closedAt !== undefined)
     disruptions.push(
-      disruptionOf({ from: closedAt, to: closedAt }, 'closed', closedEvent ? [closedEvent] : [], close),
+      await withClientEnd(disruptionOf(context, openEpisode, outcome, openEpisode.events), cluster),
     );
-  return disruptions;
+  const closedEvent = records.session?.events.find(({ kind }) => kind === 'closed');
+  const closedAt = close?.at ?? (outcome ? undefined : closedEvent?.at);
+  if (closedAt === undefined) return disruptions;
+  const span = { from: closedAt, to: closedAt };
+  return [...disruptions, disruptionOf(context, span, 'closed', closedEvent ? [closedEvent] : [], close)];
 }
 
 const hasConnectedSince = (since: number, { life, session }: SessionRecords): boolean =>

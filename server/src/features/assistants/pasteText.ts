@@ -6,7 +6,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import { maskSecretsExcept } from '../../log/secrets.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
-import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
+import { type IncidentsAnswer, latestFindingOf, otherNotes } from '../../protocol/incidents.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { withoutDomain } from '../../workspace/origin.ts';
@@ -109,8 +109,9 @@ function withoutFurtherFrames(lines: readonly string[]): number[] {
 }
 
 /** Returns the start of the worst finding, or else a time after all lines. */
-function timeInQuestion({ summary: [worst], incidents: outages, problems }: IncidentsAnswer): number {
-  const finding = outages[worst?.incidents.at(-1) ?? -1] ?? problems[worst?.problem ?? -1];
+function timeInQuestion(answer: IncidentsAnswer): number {
+  const [worst] = answer.summary;
+  const finding = worst && latestFindingOf(worst, answer);
   return finding && !('undated' in finding) ? startOf(finding) : Number.MAX_SAFE_INTEGER;
 }
 

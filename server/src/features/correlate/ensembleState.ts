@@ -48,12 +48,15 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
   if (isServingThroughout(atMoment, moment)) return servingState(atMoment, false, answer, history);
   const written = answer.writers && (await stateByWrites(moment, history));
-  if (written) return written;
+  return written ?? unknownState(moment, answer, history);
+}
+
+/** Says what the clients saw, and why the servers' logs do not show the state. */
+async function unknownState(moment: Span, answer: Correlation, history: History): Promise<EnsembleState> {
+  const hadQuorum = history.phasesIn(moment).some(({ writes }) => writes === 'yes');
   const witnesses = await witnessesAt(moment, history.cluster);
   const [title = t("ZooKeeper's state is unknown."), ...details] = [
-    ...(atMoment.some(({ writes }) => writes === 'yes')
-      ? [t('ZooKeeper had a quorum for at least a part of this time.')]
-      : []),
+    ...(hadQuorum ? [t('ZooKeeper had a quorum for at least a part of this time.')] : []),
     ...(witnesses ? witnessSentences(witnesses) : []),
   ];
   const state = stateOf(

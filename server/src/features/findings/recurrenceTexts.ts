@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import type { Sentences } from '../../advice/step.ts';
 import { silenceSuspects } from '../../diagnosis/pauseTexts.ts';
 import { endsProcess, isAggravating, isFreeze, isJvmPause } from '../../diagnosis/traits.ts';
 import type { Server } from '../../facts/cluster.ts';
@@ -45,114 +46,153 @@ export interface RepeatedIncidents {
 export function recurrenceTexts(
   repeats: RepeatedIncidents,
 ): Pick<Recurrence, 'findingType' | 'label' | 'title' | 'titleParts' | 'words' | 'sentences' | 'statements'> {
-  const {
-    incidents,
-    example,
-    pausesMs,
-    totalOutages,
-    host,
-    verdict,
-    servers = [],
-    stalledServers = [],
-    droppedOthers = 0,
-  } = repeats;
+  const { incidents, example, totalOutages, verdict } = repeats;
   const { cause, kind } = example;
-  const listed = countDropouts(incidents);
-  // The example is the least certain, so its label holds for the more certain ones of its rule.
-  const areAlike = incidents
-    .flatMap(faultsOf)
-    .every(
-      ({ id, label, certainty }) =>
-        id === cause.id && (label === example.label || certainty !== cause.certainty),
-    );
-  const label = verdict ?? (areAlike || isUnknownCause(cause) ? example.label : generalLabel(cause));
-  const common = host ? [host] : commonServersOf(incidents);
-  const failed = distinctServers(incidents.flatMap(failedServersOf));
-  const named = common.length > 0 ? common : failed;
-  const server = formatServerList(
-    named.map(({ node, myid }) => servers.find((known) => known.node === node) ?? { node, myid }),
-  );
-  const areFreezes = isFreeze(cause) && pausesMs !== undefined && totalOutages === undefined;
-  const arePauses = isJvmPause(cause) && pausesMs !== undefined && totalOutages === undefined;
-  const subject = capitalised(server);
-  const count = totalOutages ?? (repeats.mayBeMore ? t('at least {0}', listed) : listed);
-  const isOther = ({ node }: Server): boolean => !hasServer(named, { node });
-  const stalled = stalledServers.filter(isOther);
-  const others = servers.filter((other) => isOther(other) && !stalled.includes(other));
-  const openingText = (): string => {
-    if (host) return t('{0} lost its connection to other servers {1} times', subject, count);
-    if (kind === 'sessions-expired') return t('Many sessions expired at once on {0} occasions', count);
-    if (areFreezes) return frozeText(subject, count, cause);
-    if (arePauses) return t('{0} paused {1} times', subject, count);
-    if (incidents.every((incident) => incident.kind === 'not-joined'))
-      return notJoinedText(subject, count, cause);
-    if (endsProcess(cause)) return t('{0} went down {1} times', subject, count);
-    if (incidents.every(onlyWitnessOf)) return t('{0} lost its leader {1} times', subject, count);
-    return t('{0} dropped out {1} times', subject, count);
-  };
-  const opening = openingText();
-  const intervalMs =
-    listed === incidents.length ? regularIntervalMs(incidents.map(({ from }) => from)) : undefined;
-  const outagesMs = host ? undefined : outageLengths(incidents);
-  const lengths = areFreezes || arePauses ? pausesMs : outagesMs;
+  const label = verdict ?? (areAlike(repeats) || isUnknownCause(cause) ? example.label : generalLabel(cause));
+  const subject = subjectOf(repeats);
+  const lengthsMs = statedLengths(repeats);
   // A server may stay out for much longer than it paused.
-  const statedMs = lengths && totalOutages === undefined ? Math.max(...lengths) : 0;
-  const longest = longestOutageText(incidents, statedMs);
-  const parts = [
-    common.length > 0 || kind === 'sessions-expired' ? opening : t('{0} in total', opening),
-    lengths && totalOutages === undefined && t('for {0}', formatDurationRange(lengths)),
-    intervalMs !== undefined && t('about every {0}', formatRoughly(intervalMs)),
-  ];
+  const longest = longestOutageText(incidents, lengthsMs ? Math.max(...lengthsMs) : 0);
   const statements = distinctStatements([
-    ...asStatements('headline', t('{0}.', parts.filter(Boolean).join(t(', ')))),
-    ...asStatements(
-      'detail',
-      totalOutages !== undefined && t('The last {0} were analysed.', incidents.length),
-      host &&
-        t(
-          'It is the only host that all these links share. As the leader, it lost {0}.',
-          formatServers(failed.filter(({ node }) => node !== host.node)),
-        ),
-    ),
-    ...asStatements(
-      'headline',
-      ...(areAlike && !verdict && !isUnknownCause(cause)
-        ? [
-            !areFreezes &&
-              (cause.certainty === 'possible'
-                ? t('Observed: {0}.', label)
-                : t(
-                    'Cause: {0}.',
-                    kind === 'sessions-expired' && !isJvmPause(cause) && !isFreeze(cause)
-                      ? cause.words
-                      : label,
-                  )),
-          ]
-        : causeSentences(incidents)),
-    ),
-    ...asStatements(
-      'detail',
-      areFreezes &&
-        cause.certainty === 'possible' &&
-        t('Possible causes: {0}.', silenceSuspects(servers.every(({ gcLogs }) => gcLogs.length > 0))),
-      aggravationText(incidents),
-      others.length > 0 &&
-        !host &&
-        !isUnknownCause(cause) &&
-        t('It also happened to {0}.', formatServerList(others)),
-      stalled.length > 0 && t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)),
-      droppedOthers > 1 &&
-        t('{0} was also the leader in {1} unexplained dropouts of other servers.', subject, droppedOthers),
-    ),
+    ...asStatements('headline', countSentence(repeats, subject, lengthsMs)),
+    ...asStatements('detail', ...scopeSentences(repeats)),
+    ...asStatements('headline', ...commonCauseSentences(repeats, label)),
+    ...asStatements('detail', ...detailSentences(repeats, subject)),
     ...asStatements('impact', longest, ...impactSentences(incidents, totalOutages)),
   ]);
   return {
     findingType: 'recurrence',
     label,
-    ...countedTitle(label, kind === 'sessions-expired' ? undefined : server, listed),
+    ...countedTitle(label, kind === 'sessions-expired' ? undefined : subject.text, countDropouts(incidents)),
     ...sentenceFields(statements.map(({ text }) => text)),
     statements,
   };
+}
+
+/** Whom a recurrence is about. */
+interface Subject {
+  readonly servers: readonly ServerName[];
+  readonly text: string;
+  /** True if each of these servers is in every incident. */
+  readonly isCommon: boolean;
+}
+
+const allFailedIn = (incidents: readonly Incident[]): ServerName[] =>
+  distinctServers(incidents.flatMap(failedServersOf));
+
+function subjectOf({ incidents, host, servers = [] }: RepeatedIncidents): Subject {
+  const common = host ? [host] : commonServersOf(incidents);
+  const named = common.length > 0 ? common : allFailedIn(incidents);
+  const text = formatServerList(
+    named.map(({ node, myid }) => servers.find((known) => known.node === node) ?? { node, myid }),
+  );
+  return { servers: named, text, isCommon: common.length > 0 };
+}
+
+/** The example is the least certain, so its label holds for the more certain ones of its rule. */
+const areAlike = ({ incidents, example }: RepeatedIncidents): boolean =>
+  incidents
+    .flatMap(faultsOf)
+    .every(
+      ({ id, label, certainty }) =>
+        id === example.cause.id && (label === example.label || certainty !== example.cause.certainty),
+    );
+
+const areAllMeasured = ({ pausesMs, totalOutages }: RepeatedIncidents): boolean =>
+  pausesMs !== undefined && totalOutages === undefined;
+
+const areFreezes = (repeats: RepeatedIncidents): boolean =>
+  isFreeze(repeats.example.cause) && areAllMeasured(repeats);
+
+const arePauses = (repeats: RepeatedIncidents): boolean =>
+  isJvmPause(repeats.example.cause) && areAllMeasured(repeats);
+
+/** Returns the lengths that the headline states: those of the pauses, or else of the outages. */
+function statedLengths(repeats: RepeatedIncidents): readonly number[] | undefined {
+  if (areFreezes(repeats) || arePauses(repeats)) return repeats.pausesMs;
+  if (repeats.host || repeats.totalOutages !== undefined) return undefined;
+  return outageLengths(repeats.incidents);
+}
+
+/** Formats `Server 8 froze 7 times, for 11 to 15 s, about every 80 s.` */
+function countSentence(
+  repeats: RepeatedIncidents,
+  subject: Subject,
+  lengthsMs: readonly number[] | undefined,
+): string {
+  const { incidents, example } = repeats;
+  const opening = openingText(repeats, capitalised(subject.text));
+  const isOneDropoutEach = countDropouts(incidents) === incidents.length;
+  const intervalMs = isOneDropoutEach ? regularIntervalMs(incidents.map(({ from }) => from)) : undefined;
+  const parts = [
+    subject.isCommon || example.kind === 'sessions-expired' ? opening : t('{0} in total', opening),
+    lengthsMs && t('for {0}', formatDurationRange(lengthsMs)),
+    intervalMs !== undefined && t('about every {0}', formatRoughly(intervalMs)),
+  ];
+  return t('{0}.', parts.filter(Boolean).join(t(', ')));
+}
+
+function openingText(repeats: RepeatedIncidents, subject: string): string {
+  const { incidents, example, totalOutages, mayBeMore, host } = repeats;
+  const { cause, kind } = example;
+  const listed = countDropouts(incidents);
+  const count = totalOutages ?? (mayBeMore ? t('at least {0}', listed) : listed);
+  if (host) return t('{0} lost its connection to other servers {1} times', subject, count);
+  if (kind === 'sessions-expired') return t('Many sessions expired at once on {0} occasions', count);
+  if (areFreezes(repeats)) return frozeText(subject, count, cause);
+  if (arePauses(repeats)) return t('{0} paused {1} times', subject, count);
+  if (incidents.every((incident) => incident.kind === 'not-joined'))
+    return notJoinedText(subject, count, cause);
+  if (endsProcess(cause)) return t('{0} went down {1} times', subject, count);
+  if (incidents.every(onlyWitnessOf)) return t('{0} lost its leader {1} times', subject, count);
+  return t('{0} dropped out {1} times', subject, count);
+}
+
+/** Says which incidents and links the count is about. */
+const scopeSentences = ({ incidents, totalOutages, host }: RepeatedIncidents): Sentences => [
+  totalOutages !== undefined && t('The last {0} were analysed.', incidents.length),
+  host &&
+    t(
+      'It is the only host that all these links share. As the leader, it lost {0}.',
+      formatServers(allFailedIn(incidents).filter(({ node }) => node !== host.node)),
+    ),
+];
+
+/** Names the cause that all incidents share, or else each of their causes. */
+function commonCauseSentences(repeats: RepeatedIncidents, label: string): Sentences {
+  const { cause, kind } = repeats.example;
+  if (!areAlike(repeats) || repeats.verdict || isUnknownCause(cause))
+    return causeSentences(repeats.incidents);
+  // The first sentence has said it.
+  if (areFreezes(repeats)) return [];
+  if (cause.certainty === 'possible') return [t('Observed: {0}.', label)];
+  const needsWords = kind === 'sessions-expired' && !isJvmPause(cause) && !isFreeze(cause);
+  return [t('Cause: {0}.', needsWords ? cause.words : label)];
+}
+
+function detailSentences(repeats: RepeatedIncidents, subject: Subject): Sentences {
+  const { incidents, example, host, servers = [], stalledServers = [], droppedOthers = 0 } = repeats;
+  const { cause } = example;
+  const isOther = ({ node }: Server): boolean => !hasServer(subject.servers, { node });
+  const stalled = stalledServers.filter(isOther);
+  const others = servers.filter((other) => isOther(other) && !stalled.includes(other));
+  return [
+    areFreezes(repeats) &&
+      cause.certainty === 'possible' &&
+      t('Possible causes: {0}.', silenceSuspects(servers.every(({ gcLogs }) => gcLogs.length > 0))),
+    aggravationText(incidents),
+    others.length > 0 &&
+      !host &&
+      !isUnknownCause(cause) &&
+      t('It also happened to {0}.', formatServerList(others)),
+    stalled.length > 0 && t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)),
+    droppedOthers > 1 &&
+      t(
+        '{0} was also the leader in {1} unexplained dropouts of other servers.',
+        capitalised(subject.text),
+        droppedOthers,
+      ),
+  ];
 }
 
 function generalLabel(cause: IncidentCause): string {

@@ -108,7 +108,8 @@ export async function editorPage(
     );
   else if ('recurrence' in shown) {
     const { answer, recurrence } = shown;
-    const first = answer.incidents[answer.recurrences[recurrence]?.incidents[0] ?? -1];
+    const firstIndex = answer.recurrences[recurrence]?.incidents[0];
+    const first = firstIndex === undefined ? undefined : answer.incidents[firstIndex];
     const { unusual, more } = first ? await unusualFor(first, recurrenceTarget(first)) : NOTHING_UNUSUAL;
     const incidents = answer.incidents.map((other) => (other === first ? { ...other, unusual } : other));
     page = recurrencePage({ ...answer, incidents }, recurrence, style, more, isDraft);

@@ -27,9 +27,10 @@ function withAllLinks(answer: IncidentsAnswer): IncidentsAnswer {
     ...answer,
     incidents: incidents.map((incident) => withLinks(incident, incident)),
     problems: problems.map((problem) => withLinks(problem, problem)),
-    recurrences: recurrences.map((recurrence) =>
-      withLinks(recurrence, incidents[recurrence.example], incidents[recurrence.incidents[0] ?? -1]),
-    ),
+    recurrences: recurrences.map((recurrence) => {
+      const [first = recurrence.example] = recurrence.incidents;
+      return withLinks(recurrence, incidents[recurrence.example], incidents[first]);
+    }),
   };
 }
 

@@ -142,7 +142,8 @@ function drawLane(
   const bands = roles
     .filter(({ role }) => role !== 'unknown')
     .map(({ from, to, role, serving }) => {
-      const fill = serving ? FILLS[role] : role === 'down' ? 'url(#down)' : 'url(#away)';
+      const hatching = role === 'down' ? 'url(#down)' : 'url(#away)';
+      const fill = serving ? FILLS[role] : hatching;
       const roleText = serving ? roleLabel(role) : t('{0}, not serving', roleLabel(role));
       const tooltip = t('{0} for {1}', roleText, formatSpan(to - from));
       return box(from, to, y, BAND_HEIGHT, `fill="${fill ?? 'url(#away)'}"`, tooltip);

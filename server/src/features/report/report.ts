@@ -76,7 +76,7 @@ export async function buildReport(
     );
     // `newIn` counts the incidents of one ensemble, and the report counts those of all.
     const patterns = reportOfEnsemble.patterns.map((pattern) => {
-      const incident = ownIncidents[pattern.newIn ?? -1];
+      const incident = pattern.newIn === undefined ? undefined : ownIncidents[pattern.newIn];
       return incident ? { ...pattern, newIn: incident.number - 1 } : pattern;
     });
     reports.push({ ...reportOfEnsemble, patterns });

@@ -11,7 +11,7 @@ import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incid
 import { describeDisruption, isOnsetLogged } from '../../incidents/disruptionTexts.ts';
 import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import { asStatements, describedBy, withHeadline } from '../../incidents/statements.ts';
-import type { SessionAnswer, SessionDisruption } from '../../protocol/session.ts';
+import type { SessionAnswer, SessionDisruption, SessionInLogs } from '../../protocol/session.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
@@ -93,27 +93,19 @@ export async function withDisruptions(
     toProtocolDisruption(disruption, incidents.cluster),
   );
   const last = diagnosed.at(-1);
-  const { words = '', at } = disruptions.at(-1)?.cause ?? {};
   const isExplained = last?.outcome === 'expired' && !last.cause.isSymptom;
-  const dropped = owner
-    ? droppedLineOmissions(owner.client).map((omission) =>
-        omissionText(omission, owner.client.clock.zone.name),
-      )
-    : [];
+  const expiryCause = isExplained ? disruptions.at(-1)?.cause : undefined;
+  const dropped = owner ? droppedLineTexts(owner.client) : [];
   const ofAnalysis = diagnosed.length > 0 ? omissionNotes(incidents, enclosingSpan(diagnosed)) : [];
-  const omissions = [...new Set([...(logs?.omissions ?? []), ...dropped, ...ofAnalysis])];
-  const notes = [
-    ...new Set([...(logs?.notes ?? []), ...omissions, ...(owner?.client.clock.error?.notes ?? [])]),
-  ];
   return {
     ...withClient,
     ...(await sessionActivity(withClient, incidents.cluster, snapshot)),
     ...(logs && {
       logs: {
-        ...logs,
-        ...(omissions.length > 0 && { omissions }),
-        notes,
-        ...(isExplained && { expiryCause: { words, ...(at && { at }) } }),
+        ...withNotes(logs, [...dropped, ...ofAnalysis], owner?.client),
+        ...(expiryCause && {
+          expiryCause: { words: expiryCause.words, ...(expiryCause.at && { at: expiryCause.at }) },
+        }),
       },
     }),
     disruptions,
@@ -126,6 +118,20 @@ export async function withDisruptions(
     }),
   };
 }
+
+/** Adds further omissions, and what is known to be wrong with the client's clock. */
+function withNotes(
+  logs: SessionInLogs,
+  further: readonly string[],
+  client: ClientLog | undefined,
+): SessionInLogs {
+  const omissions = [...new Set([...(logs.omissions ?? []), ...further])];
+  const notes = [...new Set([...logs.notes, ...omissions, ...(client?.clock.error?.notes ?? [])])];
+  return { ...logs, ...(omissions.length > 0 && { omissions }), notes };
+}
+
+const droppedLineTexts = (client: ClientLog): string[] =>
+  droppedLineOmissions(client).map((omission) => omissionText(omission, client.clock.zone.name));
 
 /** Returns an omission if the oldest lines of a client's log were dropped. */
 export const droppedLineOmissions = ({ name, droppedUntil }: ClientLog): Omission[] =>

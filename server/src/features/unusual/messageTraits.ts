@@ -84,8 +84,13 @@ export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
     activity,
     isRun: activity === 'command' || activity === 'job',
     isChange,
-    reach: isSetting ? 'setting' : isAction ? 'action' : 'event',
+    reach: reachOf(isSetting, isAction),
     isError: sort === 'exception' || isError(template.level),
     factor: FACTORS[sort],
   };
 });
+
+function reachOf(isSetting: boolean, isAction: boolean): MessageTraits['reach'] {
+  if (isSetting) return 'setting';
+  return isAction ? 'action' : 'event';
+}

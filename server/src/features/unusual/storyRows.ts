@@ -1,5 +1,10 @@
 import { startOf } from '../../protocol/findingVerdict.ts';
-import type { Finding, IncidentsAnswer, ListedFinding } from '../../protocol/incidents.ts';
+import {
+  type Finding,
+  type IncidentsAnswer,
+  type ListedFinding,
+  problemOf,
+} from '../../protocol/incidents.ts';
 import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -79,8 +84,9 @@ export async function findMainStoryRows(
   const rowsByKey = new Map<string, UnusualRow[]>();
   const notes: string[] = [];
   for (const entry of (await isQuickToFind(snapshot)) ? summary : summary.slice(0, 1)) {
-    const [first = -1] = (recurrences[entry.recurrence ?? -1] ?? entry).incidents;
-    const finding = incidents[first] ?? problems[entry.problem ?? -1];
+    const recurrence = entry.recurrence === undefined ? undefined : recurrences[entry.recurrence];
+    const [first] = (recurrence ?? entry).incidents;
+    const finding = first === undefined ? problemOf(entry, problems) : incidents[first];
     if (!finding || 'undated' in finding) continue;
     const found = await findStoryRows(finding, snapshot, control);
     rowsByKey.set(keyOf(finding), relatedRows(found.shown));

@@ -35,15 +35,17 @@ export const nothingUnusualText = (): string =>
 export function rowsAndTroubles({ rows, troubles }: Unusual): (UnusualRow | Trouble)[] {
   const entries = [...troubles, ...rows].sort((a, b) => timeOf(a) - timeOf(b));
   if (troubles.length <= MAX_SEPARATE_MARKS) return entries;
-  let next = 0;
   return entries.flatMap((entry, index): (UnusualRow | Trouble)[] => {
     if ('lines' in entry) return [entry];
-    if (index < next) return [];
-    for (next = index + 1; next < entries.length && 'title' in (entries[next] ?? {});) next++;
-    const others = next - index - 1;
+    if (isTrouble(entries[index - 1])) return [];
+    let others = 0;
+    while (isTrouble(entries[index + others + 1])) others++;
     return [others > 0 ? { ...entry, title: t('{0} and {1} more', entry.title, others) } : entry];
   });
 }
+
+const isTrouble = (entry: UnusualRow | Trouble | undefined): boolean =>
+  entry !== undefined && !('lines' in entry);
 
 const timeOf = (entry: UnusualRow | Trouble): number => ('lines' in entry ? entry.instant : entry.from);
 
@@ -76,20 +78,18 @@ export function unusualTable(
   const time = (at: number): Cell => ({
     time: style.dateTime(at).slice(start, 'yyyy-mm-dd hh:mm:ss'.length),
   });
+  const cellsOfRow = (row: UnusualRow): Cell[][] =>
+    (style.isFull ? row.lines : row.lines.slice(0, 1)).map((line, index) => [
+      index === 0 ? time(row.instant) : '',
+      index === 0 ? row.source : '',
+      style.isFull ? labelOfLine(row, line) : labelOfRow(row),
+      { code: shortText(line), link: linkOf?.(line), tooltip: locationText(line, style) },
+    ]);
   return {
     columns: [t('Time'), t('Where'), t('Unusual'), t('Log text')],
     isDense: true,
-    rows: rowsAndTroubles(unusual).flatMap((entry): Cell[][] =>
-      'lines' in entry
-        ? entry.lines
-            .slice(0, style.isFull ? undefined : 1)
-            .map((line, index) => [
-              index === 0 ? time(entry.instant) : '',
-              index === 0 ? entry.source : '',
-              style.isFull ? labelOfLine(entry, line) : labelOfRow(entry),
-              { code: shortText(line), link: linkOf?.(line), tooltip: locationText(line, style) },
-            ])
-        : [[time(entry.from), '', '', `── ${entry.title} ──`]],
+    rows: rowsAndTroubles(unusual).flatMap((entry) =>
+      'lines' in entry ? cellsOfRow(entry) : [[time(entry.from), '', '', `── ${entry.title} ──`]],
     ),
   };
 }

@@ -28,12 +28,14 @@ export const hasZooKeeperId = (line: string): boolean =>
 /** Adds to the tokens of a line the ids in the notations of known programs. */
 export function withProgramIds(others: readonly Token[], line: string): Token[] {
   const tokens = [...others];
-  for (const [text, pattern, base] of NOTATIONS)
-    for (const { 1: digits = '', indices } of line.includes(text) ? line.matchAll(pattern) : []) {
+  for (const [text, pattern, base] of NOTATIONS) {
+    if (!line.includes(text)) continue;
+    for (const { 1: digits = '', indices } of line.matchAll(pattern)) {
       const [start = 0, end = 0] = indices?.[1] ?? [];
       const id = parseSessionId(base === 'hex' ? digits.replace(/^(?:0x)?/i, '0x') : digits);
       if (id) tokens.push({ kind: 'session', id, start, end });
     }
+  }
   // A program's notation wins, because a hex id without its prefix may have only decimal digits.
   return tokens
     .sort((a, b) => a.start - b.start)

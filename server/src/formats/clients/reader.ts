@@ -19,6 +19,8 @@ import {
 } from './programLines.ts';
 
 const MAX_TEXT_LENGTH = 300;
+/** A message begins at most this far before the text that identifies it. */
+const MAX_BEFORE_LENGTH = 100;
 /** An HBase master quotes a region server below this text. */
 const REMOTE_REPORT = 'reported a fatal error:';
 /** What precedes the error of a process that the writer called. */
@@ -86,8 +88,46 @@ function readMessage(
   const message = firstMessageIn(line, below, known);
   if (!message) return undefined;
   const { library, program, kind, isAmbiguous, start, groups } = message;
-  const { id, hex, connectString, timeoutMs, ms, plannedMs = 0, state, version, code, path, reason } = groups;
+  const { id, state } = groups;
+  const header = line.slice(0, start);
   const rest = line.slice(start);
+  const thrown =
+    library === 'Java' && (!kind || HAS_REASON.has(kind))
+      ? thrownIn([rest, ...exceptionLinesIn(below)])
+      : undefined;
+  if (kind === 'tls-failed' && thrown?.failure?.category !== 'tls') return undefined;
+  const { next, exception, attempts, hasException } = readContinuation(message, line, below);
+  const before = header.slice(-MAX_BEFORE_LENGTH);
+  const text = firstWordIn(before) + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception);
+  // An object literal that begins with a spread is much slower to extend.
+  return {
+    text: text.trim().slice(0, MAX_TEXT_LENGTH),
+    ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts, thrown)),
+    ...(thrown && { thrown: thrown.frame ? [thrown.text, `at ${thrown.frame}()`] : [thrown.text] }),
+    ...(library && { library }),
+    ...(program && !isAmbiguous && { program }),
+    ...readConnection(message, before, rest),
+    ...((id === '0x0' || attempts !== '') && { isSessionless: true as const }),
+    ...readValues(groups),
+    ...(hasException && { hasException }),
+    ...(state && readState(state, header)),
+    ...(state && programAmong([program])?.reportsSlowReplyAsLoss && { isProbed: true as const }),
+    ...(kind === 'paused' && readGcFlag(rest + next)),
+    ...(isAmbiguous && { isAmbiguous }),
+    ...(REMOTE_ERROR.test(header) && { isRemote: true as const }),
+  };
+}
+
+/** What the lines below a message add to it. `exception` and `attempts` are empty, or begin with a space. */
+interface Continuation {
+  readonly next: string;
+  readonly exception: string;
+  readonly attempts: string;
+  /** True if the next line is the exception of the message, or repeats it. */
+  readonly hasException: boolean;
+}
+
+function readContinuation({ library, kind, start }: MessageMatch, line: string, below: string): Continuation {
   // Some layouts put an empty line before an exception.
   const [next = '', second = ''] = below
     .trimStart()
@@ -95,62 +135,63 @@ function readMessage(
     .map((text) => withoutPrefix(text).trim());
   const isExplainedBelow = kind ? kind === 'routine' || kind === 'not-connected' : !EXCEPTION.test(line);
   const exception = isExplainedBelow && EXCEPTION.test(next) ? ` ${next}` : '';
-  const isRepeatedBelow = EXCEPTION.test(next.replace('Caused by: ', '')) && next.includes(rest.slice(0, 20));
+  const isRepeatedBelow =
+    EXCEPTION.test(next.replace('Caused by: ', '')) && next.includes(line.slice(start, start + 20));
   // ClickHouse lists the error of each connection attempt below its message. Only the first error, which may
   // take two lines, is about the first address.
   const attempts =
     library === 'ClickHouse' && !kind ? ` ${next} ${/^(?:Code: |Poco::)/.test(second) ? '' : second}` : '';
-  const before = line.slice(Math.max(0, start - 100), start);
+  return { next, exception, attempts, hasException: exception !== '' || isRepeatedBelow };
+}
+
+/** Returns the start of a message whose identifying text begins inside a word. */
+function firstWordIn(before: string): string {
+  if (before.endsWith(' ')) return '';
+  return /(?:Client \w+|Socket \S+|[\w:-]{1,60})$/.exec(before)?.[0] ?? '';
+}
+
+/** Reads the session and the two ends of its connection. */
+function readConnection(
+  { library, groups }: MessageMatch,
+  before: string,
+  rest: string,
+): Pick<ClientLine, 'session' | 'server' | 'client'> {
   // The C client prints the socket, and HBase the session id, before the text that identifies the message.
   const socket = /Socket (\S+)$/.exec(before)?.[1];
   const owner = /-(0x[0-9a-f]{1,16})$/.exec(before)?.[1];
   const endpoints = library === 'Go' ? /tcp (\S{1,60})->(\S{1,60}): /.exec(rest) : null;
-  const session = parseSessionId(id ?? owner ?? `0x${hex}`);
+  const session = parseSessionId(groups['id'] ?? owner ?? `0x${groups['hex']}`);
   const server = addressOf(groups['server'] ?? socket ?? endpoints?.[2]) ?? groups['host'];
   const client = addressOf(groups['client'] ?? endpoints?.[1]);
-  const firstWord = before.endsWith(' ')
-    ? ''
-    : (/(?:Client \w+|Socket \S+|[\w:-]{1,60})$/.exec(before)?.[0] ?? '');
-  const thrown =
-    library === 'Java' && (!kind || HAS_REASON.has(kind))
-      ? thrownIn([rest, ...exceptionLinesIn(below)])
-      : undefined;
-  if (kind === 'tls-failed' && thrown?.failure?.category !== 'tls') return undefined;
-  // An object literal that begins with a spread is much slower to extend.
+  return { ...(session && { session }), ...(server && { server }), ...(client && { client }) };
+}
+
+/** Reads the values that the pattern of a message captured. */
+function readValues(
+  groups: MessageMatch['groups'],
+): Pick<
+  ClientLine,
+  'connectString' | 'version' | 'code' | 'path' | 'reason' | 'timeoutMs' | 'ms' | 'limitMs'
+> {
+  const { connectString, version, code, path, reason, timeoutMs, ms, plannedMs = 0, limitMs } = groups;
   return {
-    text: (firstWord + rest.replace(/ \([\w.$]+\)$/, '') + (attempts || exception))
-      .trim()
-      .slice(0, MAX_TEXT_LENGTH),
-    ...(kind ? { kind } : classifyConnectionLoss(rest + exception + attempts, thrown)),
-    ...(thrown && { thrown: thrown.frame ? [thrown.text, `at ${thrown.frame}()`] : [thrown.text] }),
-    ...(library && { library }),
-    ...(program && !isAmbiguous && { program }),
-    ...(session && { session }),
-    ...((id === '0x0' || attempts !== '') && { isSessionless: true as const }),
-    ...(server && { server }),
-    ...(client && { client }),
     ...(connectString && { connectString }),
     ...(version && { version }),
-    ...(code && {
-      code:
-        CODE_WORDINGS.get(code) ??
-        errorCodeOf(code)?.name ??
-        ERROR_CODES.find(({ name }) => name.toUpperCase() === code)?.name ??
-        code.replace(/ \w/, (letter) => letter.trim().toUpperCase()),
-    }),
+    ...(code && { code: codeNameOf(code) }),
     ...(path && { path }),
     ...(reason && { reason }),
-    ...((exception !== '' || isRepeatedBelow) && { hasException: true as const }),
     ...(timeoutMs && { timeoutMs: Number(timeoutMs) }),
     ...(ms && { ms: Number(ms) - Number(plannedMs) }),
-    ...(groups['limitMs'] && { limitMs: Number(groups['limitMs']) }),
-    ...(state && readState(state, line.slice(0, start))),
-    ...(state && programAmong([program])?.reportsSlowReplyAsLoss && { isProbed: true as const }),
-    ...(kind === 'paused' && readGcFlag(rest + next)),
-    ...(isAmbiguous && { isAmbiguous }),
-    ...(REMOTE_ERROR.test(line.slice(0, start)) && { isRemote: true as const }),
+    ...(limitMs && { limitMs: Number(limitMs) }),
   };
 }
+
+/** Returns Java's name for an error code in any library's spelling. */
+const codeNameOf = (code: string): string =>
+  CODE_WORDINGS.get(code) ??
+  errorCodeOf(code)?.name ??
+  ERROR_CODES.find(({ name }) => name.toUpperCase() === code)?.name ??
+  code.replace(/ \w/, (letter) => letter.trim().toUpperCase());
 
 interface MessageMatch {
   readonly start: number;
@@ -171,7 +212,7 @@ function firstMessageIn(
   for (const [library, messages, program] of known)
     for (const message of messages) {
       const start = line.indexOf(message[0]);
-      if (start < 0 || start >= (first?.start ?? Infinity)) continue;
+      if (start < 0 || (first && start >= first.start)) continue;
       const [, pattern, kind, isAmbiguous] = message;
       const match = pattern.exec(line.slice(start));
       if (match && (messages !== NETWORK_EXCEPTIONS || isThrownInClient(below)))
@@ -294,8 +335,10 @@ function readState(word: string, header: string): Pick<ClientLine, 'state' | 'th
 }
 
 /** Reads whether a pause was a GC. JvmPauseMonitor lists the GCs below its message. */
-const readGcFlag = (text: string): Pick<ClientLine, 'isGc'> =>
-  text.includes('No GCs detected') ? { isGc: false } : text.includes('GC pool ') ? { isGc: true } : {};
+function readGcFlag(text: string): Pick<ClientLine, 'isGc'> {
+  if (text.includes('No GCs detected')) return { isGc: false };
+  return text.includes('GC pool ') ? { isGc: true } : {};
+}
 
 /** Extracts `10.0.0.1:2181` from `zk-1/10.0.0.1:2181,`, `zk-1(10.0.0.1):2181` or `[10.0.0.1:2181]`. */
 function addressOf(text = ''): string | undefined {

@@ -47,16 +47,15 @@ export function messageOfFields(fields: readonly JsonValue[]): ExportedMessage |
   }
   const timestamp = text ?? new Date(unwrapped.collectedAt).toISOString();
   const time = isLocal ? wall : unwrapped.collectedAt;
-  // A platform may wrap the JSON of a collector, which knows the pod and the exact time.
-  const inner = unwrapped.text.startsWith('{')
-    ? messageOfFields(jsonValuesIn(unwrapped.text) ?? [])
-    : undefined;
-  if (inner?.timestamp && inner.bare === undefined)
-    return {
-      ...inner,
-      source: inner.source ? withHost(inner.source, () => splitSource(source).host) : source,
-    };
-  return { text: unwrapped.text, source, timestamp, time, nanos };
+  return innerMessageOf(unwrapped.text, source) ?? { text: unwrapped.text, source, timestamp, time, nanos };
+}
+
+/** A platform may wrap the JSON of a collector, which knows the pod and the exact time. */
+function innerMessageOf(text: string, outerSource: string): ExportedMessage | undefined {
+  const inner = text.startsWith('{') ? messageOfFields(jsonValuesIn(text) ?? []) : undefined;
+  if (!inner?.timestamp || inner.bare !== undefined) return undefined;
+  const source = inner.source ? withHost(inner.source, () => splitSource(outerSource).host) : outerSource;
+  return { ...inner, source };
 }
 
 /** Reads the digits after the milliseconds of a date or a Unix timestamp. */
@@ -133,7 +132,8 @@ function inOneFormPerSource(messages: readonly ExportedMessage[]): readonly Expo
 function* linesOf(ordered: readonly SeparatedMessage[]): Generator<ExportedLine> {
   const hasSources = ordered.some(({ source }) => source !== ordered[0]?.source);
   for (const { text, source, timestamp, line = NaN } of ordered) {
-    const sourcePrefix = source === undefined ? UNKNOWN_SERVER : hasSources ? `${source || '_'} | ` : '';
+    const knownPrefix = hasSources ? `${source || '_'} | ` : '';
+    const sourcePrefix = source === undefined ? UNKNOWN_SERVER : knownPrefix;
     const time = timestamp && `${timestamp} `;
     for (const [index, textLine] of text.split(/\r\n?|\n/).entries())
       if (textLine !== '') yield { text: `${sourcePrefix}${time}${textLine}\n`, line, index };

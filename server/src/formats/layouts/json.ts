@@ -208,10 +208,11 @@ function assembleLine(source: string, parts: readonly JsonPart[]): UnwrappedLine
       const at = starts.findLastIndex((start) => start <= index);
       const part = parts[at];
       const inside = index - (starts[at] ?? 0);
-      if (part?.value)
-        return part.value.columnOf(
-          part.text.length === part.value.text.length ? inside : inside === 0 ? 0 : part.value.text.length,
-        );
+      if (part?.value) {
+        const { length } = part.value.text;
+        const isVerbatim = part.text.length === length;
+        return part.value.columnOf(isVerbatim || inside === 0 ? inside : length);
+      }
       // An index between two values maps to the end of the first.
       const before = parts[at - 1];
       return before?.value?.columnOf(before.value.text.length) ?? 0;

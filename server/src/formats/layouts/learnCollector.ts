@@ -36,11 +36,8 @@ export function learnCollector(
       ? undefined
       : (syslogPrefix(headers, startOf) ?? learnPrefix(headers, startOf, texts));
     if (prefix && isQuoted(texts, prefix)) return undefined;
-    const next = isJson
-      ? learnJsonCollector(headers)
-      : prefix?.opensCell
-        ? chainCollectors(prefix.strip, restOfCell)
-        : prefix?.strip;
+    const ofPrefix = prefix?.opensCell ? chainCollectors(prefix.strip, restOfCell) : prefix?.strip;
+    const next = isJson ? learnJsonCollector(headers) : ofPrefix;
     if (!next) break;
     collector = chainCollectors(collector, next);
     texts = texts.map((line) => next(line).text);

@@ -82,9 +82,10 @@ function disorderOf(sources: readonly Instants[]): number {
   for (const instants of sources)
     for (const [at, entries] of instants.entries()) {
       count += countStrays(instants, at);
-      count += entries.filter(
-        ({ loggedAt }, index) => loggedAt < (entries[index - 1]?.loggedAt ?? NaN),
-      ).length;
+      count += entries.filter(({ loggedAt }, index) => {
+        const previous = entries[index - 1];
+        return previous !== undefined && loggedAt < previous.loggedAt;
+      }).length;
     }
   return count;
 }
@@ -124,7 +125,8 @@ const withTracesBelowWarnings = <Item extends Entry>(instants: readonly Item[][]
     const trace = entries.slice(entries.findIndex(isInTrace), entries.findLastIndex(isInTrace) + 1);
     const isWhole = trace[0]?.role === 'exception' && trace.every(isInTrace);
     if (!isWhole || !hasOne('warning') || !hasOne('exception')) return entries;
-    return entries.flatMap((entry) =>
-      entry.role === 'warning' ? [entry, ...trace] : isInTrace(entry) ? [] : entry,
-    );
+    return entries.flatMap((entry) => {
+      if (entry.role === 'warning') return [entry, ...trace];
+      return isInTrace(entry) ? [] : entry;
+    });
   });

@@ -55,9 +55,8 @@ const MIN_FRAGMENT_LENGTH = 16;
  */
 export function missingBeginning(text: string): string | undefined {
   const fragment = text.slice(0, MIN_FRAGMENT_LENGTH);
-  for (const template of fragment.length === MIN_FRAGMENT_LENGTH
-    ? catalogue.flatMap(({ templates }) => templates)
-    : []) {
+  if (fragment.length < MIN_FRAGMENT_LENGTH) return undefined;
+  for (const template of catalogue.flatMap(({ templates }) => templates)) {
     const missing = template.slice(0, Math.max(0, template.indexOf(fragment)));
     const classified = missing !== '' && !/[{…]/.test(missing) && classify(NO_CLASS, missing + text);
     if (classified && isUnmistakable(classified)) return missing;

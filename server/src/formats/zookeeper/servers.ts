@@ -1,4 +1,4 @@
-import type { PeerSign, ServerReader, Role, ServerFact, Trait, RoleChange } from '../../log/server.ts';
+import type { PeerSign, ServerReader, ServerFact, Trait, RoleChange } from '../../log/server.ts';
 import type { Fields, FieldValue, LogRecord } from '../../log/record.ts';
 import { SERVING_ROLES } from '../../log/roleChangeFilter.ts';
 import { podInHost } from '../../zookeeper/kubernetes/podNames.ts';
@@ -42,54 +42,75 @@ const isPeerLoss = (record: LogRecord): boolean =>
   record.kind === 'peer-connection-broken' && !/connection (?:was )?abort/.test(exceptionOf(record));
 
 function roleChangeOf(record: LogRecord): RoleChange | undefined {
-  const { kind = '', message, fields } = record;
-  const learner = kind === 'leader-lost-learner' && wasClosedByPeer(record) && learnerAddress(record);
-  if (learner) return { kind: 'lost-learner', address: learner };
-  if (kind === 'phase-changed' || kind === 'serving-began') return phaseChange(kind, fields);
-  if (kind === 'learner-lost-leader') {
-    const role: Role = message.includes('observing') ? 'observing' : 'following';
-    return { kind: 'lost', role };
+  const { kind, message, fields } = record;
+  switch (kind) {
+    case 'phase-changed':
+    case 'serving-began':
+      return phaseChange(kind, fields);
+    case 'learner-lost-leader':
+      return { kind: 'lost', role: message.includes('observing') ? 'observing' : 'following' };
+    case 'election-decided': {
+      const role = message.startsWith('OBSERVING') ? 'observing' : 'following';
+      // ZooKeeper 3.4 writes no unit after the election's duration.
+      return { kind: 'has-role', role, ...(/\d$/.test(message) && { isTerse: true }) };
+    }
+    case 'epoch-began':
+      return epochChange(fields['epoch'], true);
+    case 'epoch-accepted':
+      return epochChange(fields['epoch']);
+    case 'zxid-expected-after-joining':
+      // Follower and Observer log this for the leader's first proposal. Learner logs it for a diff, which may be
+      // from the previous epoch.
+      if ((fields['class'] ?? 'Learner') !== 'Learner') return epochChange(epochOf(fields['zxid']));
+      break;
+    case 'critical-thread-died':
+      // A thread that dies of the broken connection to the leader is an effect, not a cause.
+      if (exceptionOf(record).includes('SocketException')) return undefined;
+      break;
   }
+  if (isPeerLoss(record)) {
+    const serverId = fields['peerMyid'];
+    return typeof serverId === 'number' ? { kind: 'lost-peer', serverId } : undefined;
+  }
+  return changeByDetail(record) ?? learnerChange(record) ?? usualChange(record);
+}
+
+/** Reads the kinds whose meaning depends on their text or their exception. */
+function changeByDetail(record: LogRecord): RoleChange | undefined {
+  const { kind, message, fields } = record;
   if (kind === 'leader-gave-up' && String(fields['reason']).startsWith('Waiting for a quorum'))
     return { kind: 'lost', role: 'leading', hasNotServed: true };
   if (kind === 'start-failed' && /Address (?:already )?in use/.test(exceptionOf(record)))
     return { kind: 'end', isFromStartup: true, isPortTaken: true };
   if (kind === 'start-failed' && message.includes('AdminServer'))
     return { kind: 'end', isFromStartup: true, isAdminPortTaken: true };
-  // A thread that dies of the broken connection to the leader is an effect, not a cause.
-  if (kind === 'critical-thread-died' && exceptionOf(record).includes('SocketException')) return undefined;
   // A server with read-only mode enabled logs this in every election.
   if (kind === 'read-only-mode' && message.startsWith('Attempting')) return { kind: 'role', role: 'looking' };
   // The same message with a lower-case "r" only means that a looking server heard of a newer configuration.
   if (kind === 'election-restarting' && message.startsWith('R')) return { kind: 'reconfigured' };
-  if (kind === 'election-decided') {
-    const role = message.startsWith('OBSERVING') ? 'observing' : 'following';
-    // ZooKeeper 3.4 writes no unit after the election's duration.
-    return { kind: 'has-role', role, ...(/\d$/.test(message) && { isTerse: true }) };
-  }
   if (kind === 'pipeline-shutting-down' && message.endsWith('complete')) return { kind: 'has-served' };
-  if (kind === 'epoch-began') return epochChange(fields['epoch'], true);
-  if (kind === 'epoch-accepted') return epochChange(fields['epoch']);
-  // Follower and Observer log this for the leader's first proposal. Learner logs it for a diff, which may be
-  // from the previous epoch.
-  if (kind === 'zxid-expected-after-joining' && (fields['class'] ?? 'Learner') !== 'Learner')
-    return epochChange(epochOf(fields['zxid']));
-  if (isPeerLoss(record)) {
-    const serverId = fields['peerMyid'];
-    return typeof serverId === 'number' ? { kind: 'lost-peer', serverId } : undefined;
-  }
-  if (kind === 'learner-connected' || kind === 'learner-goodbye') {
-    const serverId = fields['peerMyid'];
-    const address = fields['address'];
-    const impliedChange = roleImpliedBy(fields);
-    if (typeof address === 'string')
-      return {
-        kind: 'met-peer',
-        address,
-        ...(typeof serverId === 'number' && { serverId }),
-        ...(impliedChange?.kind === 'shows' && { shows: impliedChange.role }),
-      };
-  }
+  return undefined;
+}
+
+/** Reads what a leader logs as a learner comes or goes. */
+function learnerChange(record: LogRecord): RoleChange | undefined {
+  const { kind, fields } = record;
+  const lost = kind === 'leader-lost-learner' && wasClosedByPeer(record) && learnerAddress(record);
+  if (lost) return { kind: 'lost-learner', address: lost };
+  if (kind !== 'learner-connected' && kind !== 'learner-goodbye') return undefined;
+  const { peerMyid: serverId, address } = fields;
+  if (typeof address !== 'string') return undefined;
+  const impliedChange = roleImpliedBy(fields);
+  return {
+    kind: 'met-peer',
+    address,
+    ...(typeof serverId === 'number' && { serverId }),
+    ...(impliedChange?.kind === 'shows' && { shows: impliedChange.role }),
+  };
+}
+
+/** Returns the change that the kind of a record stands for, or else the role that the record implies. */
+function usualChange({ kind = '', message, fields }: LogRecord): RoleChange | undefined {
   // In an ensemble, the commit processor answers requests, and not the thread that writes them.
   if (fields['thread'] === 'SyncThread:0' && !fields['myid'] && message.startsWith('Established session'))
     return { kind: 'shows', role: 'standalone' };

@@ -64,6 +64,11 @@ export function readTime(text: string, isTyped: boolean): Part<{ time: WrittenTi
         .filter((day) => new Date(day).toISOString().startsWith(day));
       return dates.length > 0 ? year.length : undefined;
     }
+    return readZoneOrWeekday(at);
+  }
+
+  function readZoneOrWeekday(at: number): number | undefined {
+    const rest = text.slice(at);
     const written = readOffset(rest, text.slice(0, at), isTyped);
     if (written) {
       if ((offset ?? written.zone) !== written.zone || !agree(written.zone, name)) return undefined;

@@ -45,12 +45,13 @@ export function zoneByMessages(
       offsets.add(quarters);
     }
   const [quarters] = offsets;
-  const at = skews.eras[eras[0] ?? -1]?.from;
+  const firstEra = eras[0] === undefined ? undefined : skews.eras[eras[0]];
+  const at = firstEra?.from;
   if (offsets.size !== 1 || quarters === undefined || at === undefined || !Number.isFinite(at))
     return undefined;
   const minutes = offsetMinutes(clock.zone.name, instant(at)) + quarters * QUARTER_HOUR_MINUTES;
   const name = formatOffset(minutes);
-  const counts = Object.fromEntries(skews.eras[eras[0] ?? -1]?.counts ?? []);
+  const counts = Object.fromEntries(firstEra?.counts ?? []);
   const messages = messageText(counts);
   return {
     name,

@@ -81,19 +81,27 @@ export class ObjectListReader implements OutputReader {
     const isYamlArray =
       this.#parseYaml && this.#place === 'document' && this.#lines.length === 0 && text.startsWith('- ');
     if (isYamlArray) this.#beginList('array');
-    if (this.#place === 'list' || this.#place === 'array') {
-      if (text === '' && this.#itemStart === undefined) return;
-      this.#itemStart ??= /^\s*[{-]/.exec(text)?.[0] ?? '-';
-      const isItem = text.startsWith(this.#itemStart) && text !== '---';
-      const indent = text.search(/\S/);
-      const isEnd = !isItem && indent >= 0 && indent < Math.max(1, this.#itemStart.length - 1);
-      if (isItem || isEnd) this.#parse();
-      if (!isEnd) {
-        this.#keep(isItem && this.#parseYaml ? text.replace('-', ' ') : text, line);
-        return;
-      }
-      this.#place = 'after-list';
-    }
+    if (this.#isInList) this.#takeInList(text, line);
+    if (!this.#isInList) this.#takeOutsideList(text, line);
+  }
+
+  get #isInList(): boolean {
+    return this.#place === 'list' || this.#place === 'array';
+  }
+
+  /** Adds a line to an item, or else ends the list before it. */
+  #takeInList(text: string, line: number): void {
+    if (text === '' && this.#itemStart === undefined) return;
+    this.#itemStart ??= /^\s*[{-]/.exec(text)?.[0] ?? '-';
+    const isItem = text.startsWith(this.#itemStart) && text !== '---';
+    const indent = text.search(/\S/);
+    const isEnd = !isItem && indent >= 0 && indent < Math.max(1, this.#itemStart.length - 1);
+    if (isItem || isEnd) this.#parse();
+    if (isEnd) this.#place = 'after-list';
+    else this.#keep(isItem && this.#parseYaml ? text.replace('-', ' ') : text, line);
+  }
+
+  #takeOutsideList(text: string, line: number): void {
     const isLog = LOG_START.test(text);
     // A comment may stand inside a YAML document.
     const isComment = text.startsWith('#') && this.#parseYaml !== undefined;

@@ -30,6 +30,7 @@ export function numberingOf(
   known: readonly (PodName & { readonly myid: number })[],
 ): (PodName & { readonly offset: number }) | undefined {
   const name = only([...new Set(known.map((pod) => workloadOf(pod.name)))]);
-  const offset = only([...new Set(known.map((pod) => pod.myid - ordinalOf(pod.name)))]) ?? NaN;
-  return name !== undefined && offset >= 0 ? { name, namespace: known[0]?.namespace, offset } : undefined;
+  const offset = only([...new Set(known.map((pod) => pod.myid - ordinalOf(pod.name)))]);
+  if (name === undefined || offset === undefined) return undefined;
+  return offset >= 0 ? { name, namespace: known[0]?.namespace, offset } : undefined;
 }

@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import type { Program } from './program.ts';
+import type { FaultContext, Program } from './program.ts';
 
 /** Pulsar's state follows its message after a colon, or in newer releases as the attribute `event`. */
 const SESSION_EVENT =
@@ -51,61 +51,8 @@ export const MESSAGING: readonly Program[] = [
         path: /\/brokers\/ids\/\d+$/,
         label: () => t('Broker not registered'),
         ownerId: /owner '(-?\w+)'/,
-        explain: (path, { owner, isOwnerRunning, isOwnZnode } = {}) =>
-          isOwnZnode
-            ? [
-                t(
-                  'The broker restarted before its earlier session expired, and could not register {0} (NodeExists).',
-                  path,
-                ),
-              ]
-            : owner
-              ? [
-                  t(
-                    'The broker could not register, because a session of {1} owned {0} (NodeExists).',
-                    path,
-                    owner,
-                  ),
-                  ...(isOwnerRunning ? [t('Two running brokers have the same id.')] : []),
-                ]
-              : [
-                  t(
-                    'The broker could not register, because another session still owned {0} (NodeExists).',
-                    path,
-                  ),
-                  t(
-                    'Either another broker has the same id, or this one restarted before its earlier session expired.',
-                  ),
-                ],
-        fix: ({ client = '', path = '', owner = '', isOwnerRunning, isOwnZnode } = {}) =>
-          isOwnZnode
-            ? [
-                t(
-                  'Start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
-                ),
-              ]
-            : isOwnerRunning
-              ? [
-                  t(
-                    '{0} and {1} both have broker.id={2}, so waiting does not help. Give {1} another id, unless it had this one first.',
-                    owner,
-                    client,
-                    path.slice(path.lastIndexOf('/') + 1),
-                  ),
-                ]
-              : [
-                  owner
-                    ? t(
-                        'If {0} is still running, two brokers have the same broker.id, and waiting does not help. Correct the one that is wrong.',
-                        owner,
-                      )
-                    : t(
-                        'Look for a running broker with the same broker.id. If there is one, correct the id that is wrong.',
-                      ),
-                  t(
-                    'Otherwise start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
-                  ),
-                ],
+        explain: explainTakenBrokerId,
+        fix: fixTakenBrokerId,
       },
       {
         code: 'InconsistentClusterId',
@@ -194,3 +141,63 @@ export const MESSAGING: readonly Program[] = [
     timeout: { setting: 'zkTimeout', unit: 'ms', defaultMs: 10_000 },
   },
 ];
+
+function explainTakenBrokerId(
+  path: string,
+  { owner, isOwnerRunning, isOwnZnode }: FaultContext = {},
+): string[] {
+  if (isOwnZnode)
+    return [
+      t(
+        'The broker restarted before its earlier session expired, and could not register {0} (NodeExists).',
+        path,
+      ),
+    ];
+  if (!owner)
+    return [
+      t('The broker could not register, because another session still owned {0} (NodeExists).', path),
+      t('Either another broker has the same id, or this one restarted before its earlier session expired.'),
+    ];
+  return [
+    t('The broker could not register, because a session of {1} owned {0} (NodeExists).', path, owner),
+    ...(isOwnerRunning ? [t('Two running brokers have the same id.')] : []),
+  ];
+}
+
+function fixTakenBrokerId({
+  client = '',
+  path = '',
+  owner = '',
+  isOwnerRunning,
+  isOwnZnode,
+}: FaultContext = {}): string[] {
+  if (isOwnZnode)
+    return [
+      t(
+        'Start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
+      ),
+    ];
+  const id = path.slice(path.lastIndexOf('/') + 1);
+  if (isOwnerRunning)
+    return [
+      t(
+        '{0} and {1} both have broker.id={2}, so waiting does not help. Give {1} another id, unless it had this one first.',
+        owner,
+        client,
+        id,
+      ),
+    ];
+  return [
+    owner
+      ? t(
+          'If {0} is still running, two brokers have the same broker.id, and waiting does not help. Correct the one that is wrong.',
+          owner,
+        )
+      : t(
+          'Look for a running broker with the same broker.id. If there is one, correct the id that is wrong.',
+        ),
+    t(
+      'Otherwise start the broker, if it is still down, once ZooKeeper has run for one session timeout. Delete no znode and no data.',
+    ),
+  ];
+}

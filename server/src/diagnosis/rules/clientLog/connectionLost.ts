@@ -189,9 +189,9 @@ function describeTimeout(
     library === 'Java' && silentMs && !timeoutMs
       ? Math.round(silentMs / READ_TIMEOUT_SHARE / 100) * 100
       : undefined;
-  const sessionMs = timeoutMs ?? impliedMs ?? Infinity;
+  const sessionMs = timeoutMs ?? impliedMs;
   // The 10% margin allows for a client that notices its timeout a little late.
-  const isShort = sessionMs <= SHORT_TIMEOUT_MS * 1.1;
+  const isShort = sessionMs !== undefined && sessionMs <= SHORT_TIMEOUT_MS * 1.1;
   const mayBePaused = !isSharedByHosts(disruption, cluster);
   return {
     label: isShort ? t('Timeout after {0}', formatDuration(silentMs ?? sessionMs)) : t('Timed out'),

@@ -2,6 +2,7 @@ import { t } from '#translate';
 import { checkLauncherLog } from '../../../advice/inspect.ts';
 import { askWhyPodEnded, findWhoDeleted } from '../../../advice/pods.ts';
 import { startUnlessStopIntended, checkServing } from '../../../advice/restart.ts';
+import type { Advice } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { podOf } from '../../../facts/kubernetes/pods.ts';
 import { type Report, reportSentence } from '../../../facts/kubernetes/reports.ts';
@@ -46,6 +47,15 @@ export const stopped: Rule = {
       });
     const pod = podOf(outage.server, cluster);
     const { syslog } = await collectedFilesOf(outage, cluster);
+    const askWhoStopped: Advice = (deployment, servers) => {
+      if (pod) return askWhyPodEnded(outage, pod, cluster);
+      if (syslog !== undefined) return readSyslogStep(syslog, outage);
+      const text = t(
+        'If this was not planned, find out who stopped {0}. Check journalctl on its host, or the events of its pod.',
+        serverName(outage.server),
+      );
+      return { ...checkLauncherLog(deployment, servers, text), asksWhatRan: true };
+    };
     return withEmptyReturn(outage, {
       certainty: 'proven',
       servers: [outage.server],
@@ -54,21 +64,7 @@ export const stopped: Rule = {
       verbPhraseForAll: () => t('were stopped'),
       text: howStopped(end),
       fix: (deployment, servers) => [
-        pod
-          ? askWhyPodEnded(outage, pod, cluster)
-          : syslog !== undefined
-            ? readSyslogStep(syslog, outage)
-            : {
-                ...checkLauncherLog(
-                  deployment,
-                  servers,
-                  t(
-                    'If this was not planned, find out who stopped {0}. Check journalctl on its host, or the events of its pod.',
-                    serverName(outage.server),
-                  ),
-                ),
-                asksWhatRan: true,
-              },
+        askWhoStopped(deployment, servers),
         startUnlessStopIntended(deployment, servers),
       ],
       plannedRestart: 'yes',

@@ -83,7 +83,6 @@ async function allStandalone(cluster: Cluster): Promise<ProblemFinding[]> {
       servers,
       label: t('All servers standalone'),
       sentences: [t('Each of {0} ran standalone with its own data.', formatServerList(servers))],
-
       fix: formEnsemble,
       evidence: await Promise.all(lines),
     },

@@ -9,6 +9,7 @@ import {
   systemLogOfClient,
 } from '../../../facts/ends/clientEnds.ts';
 import { asEvidence, withRole } from '../../../facts/evidence.ts';
+import type { Message } from '../../../facts/messages/messages.ts';
 import type { ClientNotice } from '../../../facts/sessions/clientLogs.ts';
 import {
   clientEvidence,
@@ -77,6 +78,20 @@ function withFailedRestart(
   };
 }
 
+/** Finds a server's last line about a connection that the client's side closed before the expiry. */
+async function findHangUp(
+  disruption: Disruption,
+  expiredAt: number,
+  cluster: Cluster,
+): Promise<Message | undefined> {
+  // A running client also closes its connection, after two thirds of its timeout without an answer.
+  const endedBy = expiredAt - (disruption.client ? 0 : (disruption.timeoutMs ?? 0) / 3);
+  return (await connectionErrors(disruption, cluster)).findLast(
+    (error) =>
+      error.at <= endedBy && /Unable to read additional data|Connection reset/.test(textWithReasons(error)),
+  );
+}
+
 async function findEnd(
   disruption: Disruption,
   cluster: Cluster,
@@ -85,12 +100,7 @@ async function findEnd(
   const { events, life, client, from } = disruption;
   const expiry = expiryOf(disruption);
   if (!expiry || events.length > 0 || refusalOf(disruption)) return undefined;
-  // A running client also closes its connection, after two thirds of its timeout without an answer.
-  const endedBy = expiry.at - (client ? 0 : (disruption.timeoutMs ?? 0) / 3);
-  const hangUp = (await connectionErrors(disruption, cluster)).findLast(
-    (error) =>
-      error.at <= endedBy && /Unable to read additional data|Connection reset/.test(textWithReasons(error)),
-  );
+  const hangUp = await findHangUp(disruption, expiry.at, cluster);
   const hasLogEnded = client !== undefined && client.span.to <= from + 2 * disruption.tickMs;
   const since = hangUp?.at ?? from;
   const hasReconnected = life.some(

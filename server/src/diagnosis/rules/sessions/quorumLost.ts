@@ -49,16 +49,13 @@ export const quorumLost: Rule = {
       disruption.client?.isAligned && disruption.server && disruption.events[0]?.kind === 'connection-closed';
     const absence = isStandalone ? t('{0} was down or unavailable', serverName(server)) : absenceText(outage);
     const reason = !isStandalone && noWritesMs > 0 ? t('the ensemble had no quorum') : absence;
+    const ensembleLabel = noWritesMs > 0 ? t('No quorum') : t('Server out of the quorum');
     return {
       certainty: isProven ? 'proven' : 'likely',
       isEffect: true,
       behind: outage,
       servers: [origin.server, ...alsoOut],
-      label: isStandalone
-        ? t('Server unavailable')
-        : noWritesMs > 0
-          ? t('No quorum')
-          : t('Server out of the quorum'),
+      label: isStandalone ? t('Server unavailable') : ensembleLabel,
       // The outage is certain. Only that it disrupted this session is inferred.
       text: isProven ? reason : t('{0}, which probably caused this', reason),
       hedgedTexts: ['text'],

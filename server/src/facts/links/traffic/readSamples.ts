@@ -88,7 +88,7 @@ export async function readSockets(
       const origin = `${recording} ${host}`;
       const end = peer === undefined ? undefined : link.endAt(subject, peer);
       if (at < span.from || at > span.to || (peer !== undefined && !end)) return;
-      const socket = (end === 'leader' ? peer : undefined) ?? subject;
+      const socket = end === 'leader' && peer !== undefined ? peer : subject;
       const key = `${end ?? origin} ${subject} ${peer} ${stamp}`;
       const sample = samples.get(key) ?? { at, socket, end, origin, peer, fields: {} };
       for (const { name, value } of values)

@@ -39,7 +39,8 @@ export interface NodeSkews {
 
 /** Returns the name of the server with the reference clock, or '' if there is none. */
 export function nameOfReference({ reference, skews, members }: NodeSkews): string {
-  return (reference && members[skews.eras[reference.era]?.node ?? -1]?.node.name) ?? '';
+  const era = reference && skews.eras[reference.era];
+  return (era && members[era.node]?.node.name) ?? '';
 }
 
 /** Logs read concurrently. */

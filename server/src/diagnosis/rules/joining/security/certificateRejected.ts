@@ -53,8 +53,9 @@ export const certificateRejected: Rule = {
           reverseDnsNote(deployment),
         ),
       );
+    const withoutAlert = isUnsure ? 'possible' : 'likely';
     return {
-      certainty: alerts.length > 0 ? 'proven' : isUnsure ? 'possible' : 'likely',
+      certainty: alerts.length > 0 ? 'proven' : withoutAlert,
       guess: {
         label: t('TLS handshake failed'),
         verbPhrase: t('lost its connections during the TLS handshake'),

@@ -94,14 +94,11 @@ export const tlsOneSide: Rule = {
         t('TLS is on at {0} and off at {1}', nameWithTls, nameWithoutTls),
       ),
       fix: (deployment, servers) => {
+        if (servers.length === 1) return alignTlsWithPeers(deployment, servers, isOn === true);
         const isOnlyOneDown =
           unavailableAmong(deployment, servers).length === 1 &&
           deployment.hasQuorumWithout([server]) === true;
-        return alignTlsWithPeers(
-          deployment,
-          servers.length === 1 ? servers : isOnlyOneDown ? [server] : undefined,
-          isOn === true,
-        );
+        return alignTlsWithPeers(deployment, isOnlyOneDown ? [server] : undefined, isOn === true);
       },
       evidence: [
         handshakeEvidence(lastMismatch ? mismatchLines : failures),

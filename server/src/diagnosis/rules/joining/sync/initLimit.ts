@@ -81,13 +81,12 @@ export const initLimitExceeded: ExcerptRule = {
     const { learner } = sync;
     const configured = Number(settingsOf(end.server, cluster)?.values.get('initLimit')?.value) || 0;
     const isRaised = limit !== undefined && configured > limit.ticks;
+    const unlessProven = abandoned.length > 0 || lost.length > 1 ? 'likely' : 'possible';
+    const ownFailure = sync.isSnapshot
+      ? t('failed to get the snapshot from the leader within initLimit')
+      : t('failed to sync with the leader within initLimit');
     return {
-      certainty:
-        abandoned.length > 0 && limit
-          ? 'proven'
-          : abandoned.length > 0 || lost.length > 1
-            ? 'likely'
-            : 'possible',
+      certainty: abandoned.length > 0 && limit ? 'proven' : unlessProven,
       guess: {
         label: t('Sync failed'),
         verbPhrase: t('lost the leader while it was getting a snapshot'),
@@ -100,9 +99,7 @@ export const initLimitExceeded: ExcerptRule = {
       verbPhrase:
         learner.node !== server.node
           ? t('stopped leading because {0} did not sync within initLimit', serverName(learner))
-          : sync.isSnapshot
-            ? t('failed to get the snapshot from the leader within initLimit')
-            : t('failed to sync with the leader within initLimit'),
+          : ownFailure,
       verbPhraseForAll: () => t('failed to sync within initLimit'),
       ...(limit && {
         detail: t('That limit is {0} ({1} × {2} ms).', formatDuration(limit.ms), limit.ticks, limit.tickMs),
