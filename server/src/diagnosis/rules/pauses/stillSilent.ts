@@ -2,7 +2,7 @@ import { isPartlyLogged } from '../../../facts/cluster.ts';
 import { t } from '#translate';
 import { takeThreadDump } from '../../../advice/collect.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
-import { asEvidence, asTimeMark, lastLineUpTo } from '../../../facts/evidence.ts';
+import { asTimeMark, lastLineUpTo } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import { lastRecordOf } from '../../../facts/pauses/logSilences.ts';
