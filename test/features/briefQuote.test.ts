@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { briefQuote } from '../../server/src/features/render/briefQuote.ts';
+import { briefQuote, lastMessageOf } from '../../server/src/features/render/briefQuote.ts';
 
 describe('the log text in a row of evidence', () => {
   it('is the root cause, if the message names nothing', () =>
@@ -23,6 +23,20 @@ describe('the log text in a row of evidence', () => {
     const text = 'Refusing session request for client /192.0.2.9:55100 as it has seen zxid 0x91c4';
     assert.equal(briefQuote(text), text);
   });
+
+  it('ends after a long sentence', () =>
+    assert.match(
+      briefQuote(
+        'fsync-ing the write ahead log in SyncThread:2 took 3190ms which will adversely effect operation latency. See the ZooKeeper troubleshooting guide',
+      ),
+      /took 3190ms .* latency\. …$/,
+    ));
+
+  it('names the exception of an effect if it has no message', () =>
+    assert.equal(
+      lastMessageOf('Exception when following the leader java.io.EOFException: null'),
+      'EOFException: null',
+    ));
 
   it('is not cut within a number', () =>
     assert.match(briefQuote(`${'very '.repeat(30)}long 1234567890 bytes`), / long…$/));

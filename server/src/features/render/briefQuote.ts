@@ -4,10 +4,11 @@ import { splitAtException } from './blocks.ts';
 
 /** A lower limit would cut the reason off many messages, where it comes last. */
 const MAX_LENGTH = 160;
+/** What follows sentences of this length is mostly advice, such as `See the ZooKeeper troubleshooting guide`. */
+const LONG_SENTENCES = /^.{80,150}?[.!](?= [A-Z])/;
 
-const EXCEPTION_PACKAGE =
-  /^(?:Caused by: )?(?:[a-z]\w{0,30}\.){1,10}(?=[A-Z][\w$]{0,80}(?:Exception|Error)\b)/;
-const EXCEPTION_NAME = /^(?:Caused by: )?[a-z]+\.[\w.$]+: /;
+const EXCEPTION_PACKAGE = /^(?:Caused by: )?(?:[a-z]\w{0,30}\.){1,10}(?=[\w$]{0,80}(?:Exception|Error)\b)/;
+const EXCEPTION_NAME = /^(?:Caused by: )?[a-z]+\.[\w.$]+: (?!null$)/;
 /** An address, a path or an id, unlike in `Unexpected exception, exiting abnormally`. */
 const PARTICULAR = /[\d/]/;
 
@@ -15,19 +16,21 @@ const PARTICULAR = /[\d/]/;
 export function briefQuote(text: string): string {
   const [message = '', ...exceptions] = splitAtException(text);
   const root = exceptions.at(-1);
-  if (root === undefined) return atWord(message.replace(EXCEPTION_PACKAGE, ''));
-  const exception = atWord(root.replace(EXCEPTION_PACKAGE, ''));
-  return PARTICULAR.test(message) ? `${message} … ${exception}` : exception;
+  if (root === undefined) return shortened(message);
+  return PARTICULAR.test(message) ? `${message} … ${shortened(root)}` : shortened(root);
 }
 
-/** Keeps only the message of the last exception. The meaning of an effect says the rest. */
+/** Keeps only the message of the last exception, or else its name. The meaning of an effect says the rest. */
 export function lastMessageOf(text: string): string {
   const last = splitAtException(text).at(-1) ?? text;
-  return atWord(last.replace(EXCEPTION_NAME, ''));
+  return shortened(last.replace(EXCEPTION_NAME, ''));
 }
 
-/** Cuts after a whole word, because half of a number or an address would be another one. */
-function atWord(text: string): string {
+/** Cuts after a sentence or a word, because half of a number or an address would be another one. */
+function shortened(whole: string): string {
+  const text = whole.replace(EXCEPTION_PACKAGE, '');
+  const [sentences] = LONG_SENTENCES.exec(text) ?? [];
+  if (sentences !== undefined) return `${sentences} …`;
   if (text.length <= MAX_LENGTH) return text;
   const end = text.lastIndexOf(' ', MAX_LENGTH);
   return truncated(text, end > 0 ? end : MAX_LENGTH);
