@@ -167,7 +167,7 @@ export const DISTRIBUTIONS: readonly Distribution[] = [
   },
   {
     name: 'Docker Official Image',
-    sign: /config=\/conf\/zoo\.cfg\n.*\n(?:dataLogDir=\/datalog$|.*\nclassPath=\/(?:apache-)?zookeeper-\d)|^Using config: \/conf\/zoo\.cfg$|^\/docker-entrypoint\.sh: line \d{1,4}: \/(?:data\/myid|conf\/zoo\.cfg): /m,
+    sign: /config=\/conf\/zoo\.cfg\n.*\n(?:dataLogDir=\/datalog$|.*\nclassPath=\/(?:apache-)?zookeeper-\d)|^\/docker-entrypoint\.sh: line \d{1,4}: \/(?:data\/myid|conf\/zoo\.cfg): /m,
     runsIn: 'container',
     source: environment,
     keys: {

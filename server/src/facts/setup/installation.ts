@@ -134,16 +134,18 @@ export async function installationWithoutLog(
     isCompose: unlogged.every(({ isCompose }) => isCompose),
   };
   const outputs = cluster.servers.length > 0 ? [] : await attachmentsOf(cluster, 'output');
-  return {
-    ...(hasOthers && { launcher: { ...container, kind: 'container' } }),
-    signs: outputs
-      .flatMap(({ lines }) => lines.slice(0, SCRIPT_OUTPUT_LINES).map(({ text }) => text))
-      .join('\n'),
-  };
+  const signs = outputs
+    .flatMap(({ lines }) => lines.slice(0, SCRIPT_OUTPUT_LINES).map(({ text }) => text))
+    .join('\n');
+  if (hasOthers) return { launcher: { ...container, kind: 'container' }, signs };
+  return { ...(IMAGE_CONFIG.test(signs) && { launcher: UNNAMED_CONTAINER }), signs };
 }
 
 /** `kubectl logs --timestamps` puts its time before the line. */
 const USED_CONFIG = /^(?:\d{4}-\S{15,31} )?Using config: (.+)/m;
+/** An image has its configuration in this folder at the root, and no package for hosts does. */
+const IMAGE_CONFIG = /^Using config: \/conf\/zoo\.cfg$/m;
+const UNNAMED_CONTAINER = { kind: 'container', isCompose: false } as const;
 const SCRIPT_OUTPUT_BYTES = 8 << 10;
 const SCRIPT_OUTPUT_LINES = 100;
 
@@ -253,6 +255,7 @@ async function launcherOf(
     .flatMap((line) => /^.{0,4}?([\w@.-]{1,80})\.service\b/.exec(line)?.[1] ?? [])
     .find(isServerUnit);
   if (unit !== undefined) return { kind: 'systemd', unit };
+  if (IMAGE_CONFIG.test(scriptOutput)) return UNNAMED_CONTAINER;
   // Only `zkServer.sh start` prints this. A service manager runs the server in the foreground.
   const isScript = (await linesOf('output')).some((line) => line.startsWith('Starting zookeeper ...'));
   return isScript ? { kind: 'script' } : undefined;
