@@ -18,3 +18,13 @@ describe('the axis of a chart', () => {
     assert.deepEqual(axisLabels(8_000).slice(-2), ['10:00:07', '10:00:08']);
   });
 });
+
+it('a compact chart names servers that share a myid by their folders', () => {
+  const lane = (node: string, myid: number) => ({ node, myid, roles: [], still: [], lines: [] });
+  const servers = [lane('zoo1', 1), lane('zoo2', 2), lane('zoo3', 2)];
+  const svg = drawPicture(
+    { from: 0, to: 9_000, zone: 'UTC', clients: [], incidents: [], servers },
+    'compact',
+  );
+  assert.deepEqual(svg.match(/Server \d|zoo\d/g), ['Server 1', 'zoo2', 'zoo3']);
+});

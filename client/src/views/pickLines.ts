@@ -201,8 +201,11 @@ export function shortMessage({
     .join(' · ')
     .replace(': · ', ': ');
   if (brief === undefined) return message;
-  // The label of an unusual line may begin with a name from the log.
-  return `${isUnusual ? brief : brief.charAt(0).toUpperCase() + brief.slice(1)} · ${message}`;
+  // The label of an unusual line may begin with a name from the log, and any label with a name such as `zoo3`.
+  const label = isUnusual
+    ? brief
+    : brief.replace(/^[a-z](?=[a-z']*(?:[ :,]|$))/, (first) => first.toUpperCase());
+  return `${label} · ${message}`;
 }
 
 /** What decides which row is selected first. */

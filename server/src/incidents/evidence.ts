@@ -6,6 +6,7 @@ import { dumpsDuring } from '../facts/attachments/threadDumps.ts';
 import { type Cluster, type Server, troublesBetween } from '../facts/cluster.ts';
 import {
   asEvidence,
+  asTimeMark,
   distinctLines,
   type Evidence,
   lineOfRole,
@@ -285,7 +286,7 @@ async function decidingLineOf(
       ? t('{0} stepped down as leader', name)
       : t('{0} started a leader election', name);
   const title = nextRole.role === 'starting' ? t('{0} started', name) : lossTitle;
-  return asEvidence(await lineOfRole(nextRole, cluster), title);
+  return asTimeMark(await lineOfRole(nextRole, cluster), title);
 }
 
 const LEARNER_ROLES: ReadonlySet<RolePeriod['role']> = new Set(['following', 'observing']);

@@ -261,7 +261,7 @@ export interface IncidentFields extends WithTraffic, Title, Description, WithVer
   /** Sentences about the impact on clients that are not in `words`. Set only in the list of incidents. */
   clientImpact?: string[];
   /** The applications whose own logs show that it cost them their connection, or their session too. */
-  affectedClients?: { name: string; lostSession: boolean }[];
+  affectedClients?: AffectedClient[];
   /** In a correlation: the row of the list that this is one occurrence or one effect of. */
   listedAs?: ListRow;
   /** In a correlation: another finding of that time, by which ZooKeeper lost data. */
@@ -370,4 +370,11 @@ export interface PauseOrFreeze extends ServerName {
   /** Describes the period and the evidence for it. */
   words: string;
   at?: LineLocation;
+}
+
+export interface AffectedClient {
+  name: string;
+  /** The program in `name`, if its host follows it there. Not part of the terminal's JSON. */
+  programName?: string;
+  lostSession: boolean;
 }

@@ -10,14 +10,13 @@ import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
-import type { Incident } from '../../protocol/incidents.ts';
+import type { AffectedClient, Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { wereClientsDisturbed } from '../sessions/clientFailures.ts';
 import { disruptionsOfClients } from '../sessions/expiredSessions.ts';
 
 const MAX_NAMES = 4;
-type AffectedClient = { name: string; programName?: string; lostSession: boolean };
 
 /** Adds to each incident the applications whose connection or session it ended, and what they did. */
 export async function withAffectedClients(

@@ -158,7 +158,7 @@ function renderStep(step: LinkedStep, links: Links | undefined): string {
 }
 
 /** These folders say nothing about a log, and make a path in an archive wrap. */
-const USUAL_FOLDERS = /(?<=\/)var\/log\/(?:zookeeper\/)?/;
+const USUAL_FOLDERS = /(?<=\/)var\/(?:log\/(?:zookeeper\/)?|lib\/tcpmon\/db\/)/;
 
 function renderLocation(quote: Quote, links: Links | undefined): string {
   const text = escapeHtml(locationAndCount(quote));

@@ -113,7 +113,7 @@ export function beforeQuotes(finding: Finding, style: OutputStyle): Quote[] {
       const distance = leadMs > SLACK_MS && t('{0} earlier', formatDuration(leadMs));
       const quote = evidenceQuote(line, style);
       const note = [distance, neededLabelOf(row)].filter(Boolean).join(' · ');
-      return { ...quote, text: shortMessage(quote.text), note };
+      return { ...quote, text: shortMessage(quote.text), note, isCause: false };
     }),
   );
 }

@@ -81,6 +81,7 @@ export function drawPicture(report: Picture, size: keyof typeof LANE_HEIGHTS = '
     bands.push(`<rect ${frame} y="${HEADER_HEIGHT - 12}" height="7" ${NO_WRITES_FILL}/>`);
   }
   const lanes = servers
+    .map((server) => (size === 'compact' ? withoutSharedId(server, servers) : server))
     .map((server, index) => drawLane(server, scale, HEADER_HEIGHT + index * laneHeight, size === 'compact'))
     .concat(
       clients.map((client, index) => drawClient(client, scale, clientsY + index * LANE_HEIGHTS.compact)),
@@ -130,6 +131,12 @@ function drawClient({ name, disruptions }: ClientLane, scale: Scale, y: number):
     ].join('');
   });
   return `<text y="${y + 13}">${escapeHtml(shortenName(name))}</text>${bars.join('')}`;
+}
+
+/** A compact lane has only one name, so a myid that several servers have cannot be it. */
+function withoutSharedId(server: PictureLane, servers: readonly PictureLane[]): PictureLane {
+  const { myid, ...rest } = server;
+  return servers.some((other) => other !== server && other.myid === myid) ? rest : server;
 }
 
 function drawLane(
