@@ -70,6 +70,26 @@ describe('a TCP connection looked up around a given time', () => {
     assert.equal((await connectionsAt([uri], { end: leader }, FIRST_SECOND + 1)).connections.length, 2);
   });
 
+  it("is known to be missing at the other end, if that host's export has only other sockets", async () => {
+    const line = (local: string, peer: string): string =>
+      `tcp,LocalAddr=${local},PeerAddr=${peer},Hostname=h RetransTotal=0 ${FIRST_SECOND}\n`;
+    const ofLeader = ['10.255.0.141:41168', '10.255.0.142:41170'].map((peer) =>
+      line('10.255.0.143:2888', peer),
+    );
+    const uris = [
+      folder.write('leader.txt', ofLeader.join('')),
+      folder.write('learner.txt', line('10.255.0.141:22', '10.255.0.9:50000')),
+    ];
+    const { connections } = await connectionsAt(uris, { end: leader }, FIRST_SECOND);
+    assert.deepEqual(
+      connections.map(({ sides: [, other] }) => [other.local.host, other.logs.length]),
+      [
+        ['10.255.0.141', 1],
+        ['10.255.0.142', 0],
+      ],
+    );
+  });
+
   it('has no negative retransmission count if it was reopened between the same endpoints', async () => {
     const line = (second: number, count: number): string =>
       `tcp,LocalAddr=10.255.0.143:2888,PeerAddr=10.255.0.141:41168,Hostname=h RetransTotal=${count} ${second}\n`;

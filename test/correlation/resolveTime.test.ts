@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { resolveTime } from '../../server/src/correlation/resolveTime.ts';
+import { resolveRange, resolveTime } from '../../server/src/correlation/resolveTime.ts';
 import { formatIso } from '../../server/src/log/zone.ts';
 
 /** Reads a time beside logs of October 2023 in Berlin. `logs` has their first and last day and time. */
@@ -42,4 +42,13 @@ it('guesses no day', async () => {
   assert.match(await read('24/10/22 14:17:00', THREE_DAYS), /^No log covers/);
   assert.match(await read('24/10/23 14:17:00', THREE_DAYS), /^24T14:17:00/, 'only one order is in the logs');
   assert.match(await read('10:00/9:00', ONE_DAY), /ends before it starts/);
+});
+
+it('names the end of a range that is no time', async () => {
+  const defaults = {
+    zone: () => Promise.resolve({ name: 'UTC', reason: '', assumed: true }),
+    span: () => Promise.resolve(undefined),
+  };
+  await assert.rejects(resolveRange('breakfast', '2023-10-24 10:00', defaults), /"breakfast"/);
+  await assert.rejects(resolveRange('2023-10-24 09:00', 'lunch', defaults), /"lunch"/);
 });

@@ -17,3 +17,19 @@ it("a server's row has its error, even if a warning is nearer", async () => {
   const row = layOutCorrelation(answer).servers.find(({ uri }) => uri.includes('zk-1'));
   assert.match(row?.line?.text ?? '', /The queue is full/);
 });
+
+it('a server with only routine lines is listed above if one of them is', async () => {
+  const files = ensemble({
+    1: ['10:02:00.100 INFO Plugin: The queue is empty', '10:02:00.200 INFO Plugin: The cache is warm'],
+  });
+  const args = ['correlate', '.', '--at', '2026-03-02T10:02:00Z', '--zone', 'UTC', '--json'];
+  const { out } = await runCli(args, { cwd: new LogFolder(files).path });
+  const { before: _before, keyLines: _keyLines, ...answer } = JSON.parse(out) as Correlation;
+  const log = answer.logs.find(({ uri }) => uri.includes('zk-1')) ?? assert.fail('no log');
+  const statusWith = (except: { uri: string; line: number }[]): string | undefined => {
+    const layout = layOutCorrelation({ ...answer, logs: [{ ...log, routine: {} }] }, { except });
+    return layout.servers.find(({ uri }) => uri === log.uri)?.status;
+  };
+  assert.equal(statusWith([]), 'only routine');
+  assert.equal(statusWith([{ uri: log.uri, line: log.hits[0]!.line! }]), 'listed above');
+});

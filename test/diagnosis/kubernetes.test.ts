@@ -279,6 +279,23 @@ describe("Kubernetes' events", () => {
     );
   });
 
+  it('are no changes if they only follow from another, or come minutes later', async () => {
+    const events = json(
+      event('10:00:50', 'Pod/shop-0', 'Evicted', 'The node was low on memory'),
+      event('10:00:55', 'Pod/shop-1', 'Pulled', 'The image is present'),
+      event('10:04:50', 'Pod/shop-2', 'Preempted', 'Preempted by another pod'),
+    );
+    const text = await answer(
+      { ...RESTARTED, 'events.json': events },
+      'correlate',
+      '--at',
+      utc('10:01:00'),
+      '--all',
+    );
+    const [changes = ''] = /Changes on all hosts.*?What to do/.exec(text) ?? [];
+    assert.deepEqual(changes.match(/Evicted|Pulled|Preempted/g), ['Evicted']);
+  });
+
   it('of other workloads do not crowd out those of a server', async () => {
     const crowd = Array.from({ length: 500 }, (_, index) =>
       event('10:01:00', `Pod/shop${index}-0`, `Reason${index}`, 'Something else', 'Warning'),

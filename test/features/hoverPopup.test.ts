@@ -35,6 +35,16 @@ describe("a hover in VS Code's popup", () => {
     assert.equal(lines.length, 4);
   });
 
+  it('truncates a huge note, and not the one before it', () => {
+    const lines = inPopup({
+      title: 'Title',
+      rows: rows(2, FULL_LINE),
+      notes: ['Short', 'word '.repeat(5_000)],
+    });
+    assert.equal(lines[3], 'Short');
+    assert.match(lines[4] ?? '', /^[a-z ]{200,800}…$/);
+  });
+
   it('marks where it leaves out rows', () => {
     const lines = inPopup({ title: 'Title', rows: rows(30, FULL_LINE) });
     assert.deepEqual([lines.length, lines.at(-1)], [9, '…']);
