@@ -11,6 +11,7 @@ import {
 } from '../../protocol/correlationLayout.ts';
 import { displayText, type MemberAt, roleLabel } from '../../protocol/member.ts';
 import { formatDelta } from '../../protocol/spans.ts';
+import { truncated } from '../../protocol/truncated.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { markedReason } from '../render/assistant.ts';
 import { type Cell, cellText, isCodeCell, type OutputBlock } from '../render/blocks.ts';
@@ -19,9 +20,6 @@ import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
 const MAX_TEXT_LENGTH = 180;
 
-const clip = (text: string): string =>
-  text.length > MAX_TEXT_LENGTH ? `${text.slice(0, MAX_TEXT_LENGTH)}…` : text;
-
 /** Only a terminal shortens messages and names addresses. Elsewhere, grep must find what is quoted. */
 type RowStyle = OutputStyle & { readonly isTerminal?: boolean };
 
@@ -29,7 +27,8 @@ function textCell(line: Pick<ListedLine, 'text' | 'named' | 'isUnusual'>, { isTe
   const text = isTerminal && !line.isUnusual ? shortMessage(displayText(line)) : line.text;
   const short = text.replaceAll(/[\r\n]\s*/g, ' ').trim();
   // A long message must not cut off its exception.
-  return { code: short.split(' · ').map(clip).join(' · ') };
+  const parts = short.split(' · ').map((part) => truncated(part, MAX_TEXT_LENGTH));
+  return { code: parts.join(' · ') };
 }
 
 const notesCell = (...notes: readonly (string | false | undefined)[]): string =>

@@ -32,7 +32,7 @@ export async function withAffectedClients(
   );
   const bursts = incidents.filter(({ kind }) => kind === 'sessions-expired');
   const incidentsOf = (disruption: Disruption, isHit = disruption.events[0]?.wasConnected): Incident[] => {
-    const expiredAt = expiryOf(disruption)?.at ?? NaN;
+    const expiredAt = expiryOf(disruption)?.at;
     const outages = isHit ? findCausingOutages(disruption, cluster) : [];
     const ends = (isHit && findPodEnds(disruption, cluster)?.ends) || [];
     // The client lost a pod before the logs of that incident begin.
@@ -44,7 +44,7 @@ export async function withAffectedClients(
     return [
       ...(ends.length > 0 ? incidents.filter(beginsWithEnd) : []),
       ...outages.flatMap(({ server, from }) => byOutage.get(`${server.node} ${from}`) ?? []),
-      ...bursts.filter(({ from, to }) => from <= expiredAt && expiredAt <= to),
+      ...bursts.filter(({ from, to }) => expiredAt !== undefined && from <= expiredAt && expiredAt <= to),
     ];
   };
   const disruptions = await disruptionsOfClients(snapshot, clusterIncidents, control);
