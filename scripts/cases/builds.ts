@@ -1,9 +1,11 @@
-import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { execFileSync, execSync } from 'node:child_process';
+import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 const PROJECT = join(import.meta.dirname, '../..');
+
+type Manifest = Partial<Record<'dependencies' | 'devDependencies', object>>;
 
 const git = (cwd: string, ...args: string[]): string =>
   execFileSync('git', args, { cwd, encoding: 'utf8', stdio: 'pipe' }).trim();
@@ -24,7 +26,17 @@ export function build(): string {
   return join(folder, 'dist');
 }
 
-/** Builds a commit once, with the packages that are installed now. Returns the folder that keeps its `dist`. */
+/** Lends a checkout the packages that are installed now, or installs its own if it needs one that is gone. */
+function installPackages(checkout: string): void {
+  const manifest = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as Manifest;
+  const names = Object.keys({ ...manifest.dependencies, ...manifest.devDependencies });
+  const installed = join(PROJECT, 'node_modules');
+  if (names.every((name) => existsSync(join(installed, name))))
+    symlinkSync(installed, join(checkout, 'node_modules'), 'junction');
+  else execSync('npm ci --ignore-scripts', { cwd: checkout, stdio: 'pipe' });
+}
+
+/** Builds a commit once. Returns the folder that keeps its `dist`. */
 export function buildCommit(commit: string): string {
   const hash = git(PROJECT, 'rev-parse', '--verify', '--end-of-options', `${commit}^{commit}`);
   const kept = join(PROJECT, 'node_modules/.cache/cases', hash);
@@ -33,10 +45,11 @@ export function buildCommit(commit: string): string {
   try {
     git(PROJECT, 'clone', '--shared', '--no-checkout', '.', checkout);
     git(checkout, 'checkout', hash);
-    symlinkSync(join(PROJECT, 'node_modules'), join(checkout, 'node_modules'), 'junction');
+    installPackages(checkout);
     runBuild(checkout);
-    for (const name of ['dist', ...BESIDE_DIST])
-      cpSync(join(checkout, name), join(kept, name), { recursive: true });
+    // The first release has no translations.
+    const names = ['dist', ...BESIDE_DIST].filter((name) => existsSync(join(checkout, name)));
+    for (const name of names) cpSync(join(checkout, name), join(kept, name), { recursive: true });
   } finally {
     rmSync(checkout, { recursive: true });
   }
