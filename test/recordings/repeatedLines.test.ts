@@ -12,12 +12,6 @@ const ROUNDS = Number(process.env['ROUNDS'] ?? 1);
 const SETS = ['faults', 'versions', 'messy', 'followed', 'sites', 'stack'];
 const LOGS = /(?<!auth|dpkg)\.(?:log|out)$/;
 
-/** Here, a part of the output is not recognised as a copy, and counts as one more server. This list may only shrink. */
-const KNOWN_FAILURES = new Set([
-  'followed/power-cut-time, with the output of grep -h',
-  'versions/3.9.5-duplicate-id, with the output of grep -h',
-]);
-
 const part = (lines: readonly string[], from: number, to: number): string[] =>
   lines.slice(Math.floor(from * lines.length), Math.ceil(to * lines.length));
 const warnings = (lines: readonly string[]): string[] => lines.filter((line) => /WARN|ERROR/.test(line));
@@ -82,8 +76,7 @@ describe('lines that are already there change no finding', () => {
           for (const [path, lines] of add(logs))
             if (lines.length > 0) writeLike(folder, logs[0]?.[0] ?? '', path, lines);
           const after = await findingsIn(folder);
-          if (KNOWN_FAILURES.has(title)) assert.notDeepEqual(after, before, 'Remove it from KNOWN_FAILURES.');
-          else assert.deepEqual(after, before);
+          assert.deepEqual(after, before);
         });
       });
     }

@@ -28,6 +28,9 @@ const FEW_LOGS = 200;
 const COLLECTION =
   /^(?:download|day|week|copy|backup|part|run|case|ticket|bundle|collection|logs?|version)(?![a-z])/i;
 
+/** Returns the myid that a part of a file of several servers is named after. Such a name is not a host's. */
+const myidOfPart = ({ log }: Sample): string | undefined => /#server-(\d+)$/.exec(log.uri)?.[1];
+
 /** Samples the logs, and pairs those that are worth comparing. The number of pairs is linear. Never rejects. */
 export async function findCandidates(logs: readonly LogFile[], settings: Settings): Promise<Candidate[]> {
   const paths = logs.flatMap(({ path }) => path ?? []);
@@ -38,9 +41,10 @@ export async function findCandidates(logs: readonly LogFile[], settings: Setting
     if (!sample) return [];
     const path = sample.log.path?.slice(root.length) ?? '';
     const inName = hostWords(basename(path)).find((word) => CERTAIN_HOST.test(word));
-    const place = inName ?? hostFolderIn(dirname(path));
+    const named = inName ?? hostFolderIn(dirname(path));
+    const place = myidOfPart(sample) ? '' : named;
     return [
-      { ...sample, place, assignedTo: assignmentOf(sample.log, place, settings), neighbours: new Set() },
+      { ...sample, place, assignedTo: assignmentOf(sample.log, named, settings), neighbours: new Set() },
     ];
   });
   const open = new Map<string, Candidate[]>();
@@ -92,6 +96,7 @@ const areApart = (a: Candidate, b: Candidate): boolean =>
   (a.place !== b.place && CERTAIN_HOST.test(a.place) && CERTAIN_HOST.test(b.place)) ||
   differ(a.assignedTo, b.assignedTo) ||
   differ(a.host, b.host) ||
+  differ(myidOfPart(a), myidOfPart(b)) ||
   // A myid may change, and saved output may have several.
   (differ(a.myid, b.myid) && Math.min(a.bytes.to, b.bytes.to) > 256 << 10) ||
   (fileOf(a.log.uri) === fileOf(b.log.uri) && !a.log.hasBlankedLines) ||
