@@ -251,6 +251,18 @@ describe('trouble on the servers', () => {
       { certainty: 'proven', outcome: 'survived', words: /had no quorum\./, evidence: /closed socket/ },
     ));
 
+  it('a lost quorum is certain, but that it made a client time out is inferred', () =>
+    checkDiagnosisOfSession(
+      'quorum-lost/session',
+      { ...noQuorum, ...client(timesOut('10:02:02', 4_000), resumes('10:02:21', 2)) },
+      {
+        certainty: 'likely',
+        outcome: 'survived',
+        words: /had no quorum, which probably caused this\./,
+        evidence: /timed out/,
+      },
+    ));
+
   it("a lost quorum is a possible cause if only the client's log is available", () =>
     checkDiagnosisOfSession('quorum-lost/session', waitingClient, {
       certainty: 'possible',
