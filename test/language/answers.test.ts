@@ -107,8 +107,8 @@ describe('the sample incident in Chinese', () => {
 
 此刻
   服务器 2  zk-2-node-96 · follower   +0.314 s    (zk-2-node-96/zookeeper.log:322)
-  服务器 3  zk-3-node-97 · follower   −0.651 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-3-node-97/zookeeper.log:310)
-  服务器 7  zk-7-node-109 · follower  −5.339 s  Unable to read additional data from client sessionid 0x0, likely client has closed socket  (zk-7-node-109/zookeeper.log:301)
+  服务器 3  zk-3-node-97 · follower   −0.651 s    (zk-3-node-97/zookeeper.log:310)
+  服务器 7  zk-7-node-109 · follower  −5.339 s    (zk-7-node-109/zookeeper.log:301)
   服务器 9  zk-9-node-143 · leader    +0.017 s  ******* GOODBYE /10.20.0.141:42652 (服务器 8) ********  (zk-9-node-143/zookeeper.log:572)
   … 7 个其他日志 (--all 可列出全部)
 
