@@ -110,31 +110,25 @@ export function nameClients(
     const origin = candidates?.[at];
     const known = origin?.program && knownProgramOf(process);
     const spelled = origin ? processName(origin) : (shortName ?? id);
-    return {
-      process,
-      host,
-      id,
-      origin,
-      known,
-      options: [known ? processName({ ...origin, program: known }) : spelled, spelled],
-    };
+    const preferred = known ? processName({ ...origin, program: known }) : spelled;
+    const program = known || origin?.program;
+    const withoutHost = origin && program ? processName({ ...origin, program, isOnlyHost: true }) : preferred;
+    return { process, host, id, preferred, withoutHost, options: [preferred, spelled] };
   });
   const nameUses = listsBy(
     chosen.flatMap(({ options }) => [...new Set(options)]),
     (name) => name,
   );
-  return chosen.map(({ process, host, id, origin, known, options }) => {
+  return chosen.map(({ process, host, id, preferred, withoutHost, options }) => {
     // A master and a region server on one host must not both be `HBase on db1`.
     const name = options.find((option) => only(nameUses.get(option))) ?? id;
-    const program = known || origin?.program;
-    const programName =
-      origin && program && name === options[0] ? processName({ ...origin, program, isOnlyHost: true }) : name;
+    const hasHostInName = name === preferred && name !== withoutHost;
     return {
       ...process,
       host,
       id,
       name,
-      ...(programName !== name && { programName }),
+      ...(hasHostInName && { programName: withoutHost }),
       aliases: [
         ...new Set([...process.sources.map(({ name }) => name), ...filesOf(process).flatMap(aliasesOf)]),
       ],
