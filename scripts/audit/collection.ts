@@ -1,5 +1,5 @@
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
-import { withWhatHappenedAround } from '../../server/src/features/correlate/correlateInEnsemble.ts';
+import { finishCorrelation } from '../../server/src/features/correlate/finishCorrelation.ts';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { allDatedLogs, hasDates, originalLogs } from '../../server/src/features/merge/sources.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
@@ -49,7 +49,7 @@ export async function readCollection(snapshot: Snapshot, options: Options = {}):
     collection.clients.push(...(await clientLanes(ensemble, await findIncidents(ensemble), {})));
   for (const pivot of pivots > 0 ? choosePivots(collection, pivots) : []) {
     const hits = await correlate(snapshot, { uri: pivot.uri, line: pivot.line, provisional: false });
-    collection.correlations.push({ pivot, answer: await withWhatHappenedAround(hits, snapshot) });
+    collection.correlations.push({ pivot, answer: await finishCorrelation(hits, snapshot) });
   }
   return collection;
 }

@@ -1,104 +1,77 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { markLabel } from '../../client/src/views/lineUp/markLabel.ts';
-import { findMoment, findMomentInOtherPart } from '../../client/src/views/lineUp/moment.ts';
+import { nextPane } from '../../client/src/views/lineUp/nextPane.ts';
 import { countCoveredRows } from '../../client/src/views/lineUp/underPick.ts';
-import type {
-  Correlation,
-  Hit,
-  KeyLine,
-  Landing,
-  LogHits,
-  PivotHit,
+import {
+  betterPartOf,
+  type Correlation,
+  type LogHits,
+  logInFile,
+  type Mark,
+  type PivotHit,
 } from '../../server/src/protocol/index.ts';
 
 const pivot = { uri: 'leader.log', line: 227 } as PivotHit;
 
-const log = (uri: string, landing: Landing, line: number | undefined, deltaMs: number): LogHits =>
-  ({
-    uri,
-    landing,
-    explanation: `${landing} by ${deltaMs} ms`,
-    nearest: { line, deltaMs },
-    hits: [] as Hit[],
-  }) as LogHits;
+const log = (uri: string, marked?: Partial<Mark>, newest?: string): LogHits =>
+  ({ uri, marked, nearest: { deltaMs: 0 }, ...(newest && { set: { newest } }) }) as LogHits;
 
-const keyLine = (uri: string, line: number, deltaMs: number): KeyLine => ({ uri, line, deltaMs }) as KeyLine;
+const NEAREST = { rule: 'nearest', deltaMs: 1 } as const;
+const OTHER_END = { rule: 'connection', isOtherEnd: true, deltaMs: 60_000 } as const;
 
-/** Returns the line at which a file is shown, and why it does not cover the moment. */
-function momentOf(file: string, logs: LogHits[], keyLines: KeyLine[] = []): unknown[] {
-  const moment = findMoment({ pivot, logs, keyLines }, (uri) => uri.split('#')[0] === file);
-  return [moment?.record?.line, moment?.gap];
-}
+describe('the log that stands for a file with several', () => {
+  const chosen = (...logs: LogHits[]): string | undefined =>
+    logInFile({ logs }, (uri) => uri.startsWith('pods.log#'))?.uri;
 
-describe('the line of a file for a moment', () => {
-  const follower = log('follower.log', 'after', 120, 2_800);
-
-  it('is the closest key line, or else the nearest record', () => {
-    const keyLines = [keyLine('follower.log', 180, 9_000), keyLine('follower.log', 132, 2_900)];
-    assert.deepEqual(momentOf('follower.log', [follower], keyLines), [132, undefined]);
-    assert.deepEqual(momentOf('follower.log', [follower], [keyLine('gc.log', 7, 0)]), [120, undefined]);
-  });
-
-  it('is a warning that was logged together with the nearest record', () => {
-    const withWarning = (deltaMs: number): LogHits => ({
-      ...log('follower.log', 'exact', 136, 0),
-      hits: [{ line: 121, level: 'WARN', deltaMs } as Hit],
-    });
-    assert.deepEqual(momentOf('follower.log', [withWarning(-1)]), [121, undefined]);
-    assert.deepEqual(momentOf('follower.log', [withWarning(-4_000)]), [136, undefined]);
-  });
-
-  it('is no key line that is minutes away', () => {
-    const rejoined = keyLine('follower.log', 900, 600_000);
-    assert.deepEqual(momentOf('follower.log', [follower], [rejoined]), [120, undefined]);
-  });
-
-  it('is the starting line in its own log', () => {
-    assert.deepEqual(momentOf('leader.log', [], [keyLine('leader.log', 225, -6_600)]), [227, undefined]);
-  });
-
-  it('comes with the reason if the file does not cover the moment', () => {
-    const old = log('old.log', 'ends-before', 99, -70_000);
-    assert.deepEqual(momentOf('old.log', [old]), [99, 'ends-before by -70000 ms']);
-  });
-
-  it('is in a log that covers the moment, if the file has several', () => {
-    const logs = [log('pods.log#a', 'ends-before', 10, -6_000), log('pods.log#b', 'silent', 40, 20_000)];
-    assert.deepEqual(momentOf('pods.log', logs), [40, undefined]);
-  });
-
-  it('is unknown in another file, and in a log that has no line numbers yet', () => {
-    const logs = [follower, log('large.log', 'exact', undefined, 0)];
-    assert.deepEqual(momentOf('pom.xml', logs), [undefined, undefined]);
-    assert.deepEqual(momentOf('large.log', logs), [undefined, undefined]);
+  it('has the other end, or else the best mark', () => {
+    const warning = log('pods.log#c', { rule: 'warning', deltaMs: 900 });
+    assert.equal(chosen(log('pods.log#a', NEAREST), log('pods.log#b', OTHER_END), warning), 'pods.log#b');
+    assert.equal(chosen(log('pods.log#a', NEAREST), warning), 'pods.log#c');
+    assert.equal(chosen(log('pods.log#a'), log('pods.log#b', NEAREST)), 'pods.log#b');
+    assert.equal(chosen(log('other.log', OTHER_END)), undefined);
   });
 });
 
-describe('the rotated part with a moment', () => {
-  const part = (uri: string, landing: Landing, newest: string): LogHits => ({
-    ...log(uri, landing, 7, 0),
-    set: { name: 'zookeeper.log', part: 1, of: 2, newest },
-  });
-  const successor = part('zk1/zookeeper.log', 'starts-after', 'zk1/zookeeper.log');
-  const ofOtherServer = part('zk2/zookeeper.log.1', 'exact', 'zk2/zookeeper.log');
-  const partAmong = (logs: LogHits[]): string | undefined =>
-    findMomentInOtherPart({ pivot, logs }, successor.uri)?.uri;
+describe('the rotated part that takes a pane', () => {
+  const part = (uri: string, marked?: Partial<Mark>): LogHits => log(uri, marked, uri.replace(/\.\d$/, ''));
+  const replacing = (shown: LogHits, ...others: LogHits[]): string | undefined =>
+    betterPartOf(shown, { logs: [shown, ...others] })?.uri;
 
-  it('is the one of the same log that covers it', () => {
-    const older = part('zk1/zookeeper.log.2.gz', 'ends-before', successor.uri);
-    const covering = part('zk1/zookeeper.log.1.gz', 'silent', successor.uri);
-    assert.equal(partAmong([ofOtherServer, older, covering, successor]), covering.uri);
+  it('is the one of the same log that covers the moment', () => {
+    const others = [part('zk2/zk.log.1', NEAREST), part('zk1/zk.log.2'), part('zk1/zk.log.1', NEAREST)];
+    assert.equal(replacing(part('zk1/zk.log'), ...others), 'zk1/zk.log.1');
   });
 
-  it('comes before a later key line of its successor', () => {
-    const logs = [successor, part('zk1/zookeeper.log.1', 'exact', successor.uri)];
-    const later = keyLine(successor.uri, 55, 40_000);
-    assert.deepEqual(momentOf(successor.uri, logs, [later]), [7, 'starts-after by 0 ms']);
+  it('is the one with the other end, even if the shown one covers the moment', () => {
+    assert.equal(replacing(part('zk1/zk.log.1', NEAREST), part('zk1/zk.log', OTHER_END)), 'zk1/zk.log');
+    assert.equal(replacing(part('zk1/zk.log', OTHER_END), part('zk1/zk.log.1', NEAREST)), undefined);
   });
 
   it('is never that of another log', () => {
-    assert.equal(partAmong([ofOtherServer, successor]), undefined);
+    assert.equal(replacing(part('zk1/zk.log'), part('zk2/zk.log.1', NEAREST)), undefined);
+    assert.equal(replacing(log('zk1/zk.log'), log('zk2/zk.log', NEAREST)), undefined);
+  });
+});
+
+describe('the next pane', () => {
+  /** Lists the columns that three steps visit. */
+  function visited(originColumn: number, otherEnd: number | undefined, step: 1 | -1): number[] {
+    const panes = [1, 2, 3].map((column) => ({ column, isOtherEnd: column === otherEnd }));
+    let activeColumn = originColumn;
+    return panes.map(
+      () => (activeColumn = nextPane(panes, { originColumn, activeColumn }, step)?.column ?? 0),
+    );
+  }
+
+  it('is the other end, then the others, and then the start', () => {
+    assert.deepEqual(visited(1, 3, 1), [3, 2, 1]);
+    assert.deepEqual(visited(1, 3, -1), [2, 3, 1]);
+  });
+
+  it('is the one to the right without an other end', () => {
+    assert.deepEqual(visited(2, undefined, 1), [3, 1, 2]);
+    assert.deepEqual(visited(2, undefined, -1), [1, 3, 2]);
   });
 });
 

@@ -8,8 +8,7 @@ import { logsToVisit, pickLayout, searchRows, shortMessage } from '../../client/
 import { causeRows } from '../../client/src/views/pickVerdict.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { formatEvidence } from '../../server/src/features/correlate/evidence.ts';
-import { withWhatHappened } from '../../server/src/features/correlate/whatHappened.ts';
-import { findIncidents } from '../../server/src/incidents/incidents.ts';
+import { finishCorrelation } from '../../server/src/features/correlate/finishCorrelation.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { layOutCorrelation } from '../../server/src/protocol/correlationLayout.ts';
 import { rankLogs } from '../../server/src/protocol/rankLogs.ts';
@@ -31,7 +30,7 @@ async function correlateFrom(folder: string, file: string, line: number): Promis
   await snapshot.ensemble();
   const uri = uriOfFile(join(folder, file));
   const answer = await correlate(snapshot, { uri, line: line - 1, provisional: false, scope: 'workspace' });
-  return withWhatHappened(answer, await findIncidents(snapshot), snapshot);
+  return finishCorrelation(answer, snapshot);
 }
 
 /** Correlates from the first line of `zk-1/zookeeper.log`. */
@@ -49,16 +48,16 @@ const pause = (end: string, ms: number): string =>
 describe('the key lines (the most important lines) around a read timeout', () => {
   const request = correlateFrom(RECORDED, 'zk-5/zookeeper.log', 286);
 
-  it('are five lines in time order, each with time difference, server, location and message', async () => {
+  it('are five lines, the other end and the rest in time order, each with time difference, server, location and message', async () => {
     const answer = await request;
     assert.equal(correlationTitle(answer), 'Around 17:49:46.803 +08:00 · server 5 (leader)');
     assert.deepEqual(keyLabels(answer), [
       '−9.2 s  server 4  gc.log:201',
       '−1.0 s  server 5  zookeeper.log:284',
-      '+6.5 s  server 4  zookeeper.log:216',
       '+6.5 s  server 4  zookeeper.log:281',
       '+6.6 s  server 4  zookeeper.log:298',
     ]);
+    assert.deepEqual(layOutCorrelation(answer).otherEnds.map(logText), ['server 4  +6.5 s  zookeeper.log:216']);
     const [gc, , exception] = (answer.keyLines ?? []).map(shortMessage);
     assert.match(gc ?? '', /^Full GC \(Allocation Failure\) 15\.747 s/);
     assert.equal(exception, 'Exception when following the leader · SocketException: Broken pipe');
@@ -94,12 +93,11 @@ describe('the key lines (the most important lines) around a read timeout', () =>
   it('are the same in the terminal and in Copy Evidence', async () => {
     const answer = await request;
     const locations = (answer.keyLines ?? []).map(({ uri, line }) => `${nameOf(uri)}:${line + 1}`);
-    assert.deepEqual(
-      formatEvidence(answer, 'text', nameOf)
-        .split('\n\n')[2]
-        ?.match(/\S+:\d+(?=\)$)/gm),
-      locations,
-    );
+    const [inTimeOrder = [], atThisMoment = []] = formatEvidence(answer, 'text', nameOf)
+      .split('\n\n')
+      .slice(2)
+      .map((section) => section.match(/\S+:\d+(?=\)$)/gm) ?? []);
+    assert.deepEqual(inTimeOrder.toSpliced(2, 0, atThisMoment[0] ?? ''), locations);
     const copied = formatEvidence(answer, 'markdown', nameOf).match(/(?<=`)\S+:\d+(?=` \| `)/gm);
     assert.deepEqual(
       copied?.filter((location) => locations.includes(location)),
@@ -140,12 +138,12 @@ describe('the key lines (the most important lines) around a read timeout', () =>
     assert.equal(late.foldedLines.length, waiting.foldedLines.length + 2);
   });
 
-  it('lead on to every other server before any second log', async () => {
+  it('lead on to the other end, and to every other server before any second log', async () => {
     const answer = await request;
     const visited = logsToVisit(answer, answer.incident?.cause.at?.uri).map(nameOf);
     assert.deepEqual(
       visited.slice(0, 4),
-      [1, 2, 3, 4].map((id) => `zk-${id}/zookeeper.log`),
+      [4, 1, 2, 3].map((id) => `zk-${id}/zookeeper.log`),
     );
     assert.ok(!visited.includes('zk-4/gc.log'));
   });

@@ -6,9 +6,9 @@ import { ensemble } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 
-it("a server's row has its error, even if a warning is nearer", async () => {
+it("a server's row has its marked line, even if another is nearer", async () => {
   const files = ensemble({
-    1: ['10:02:00.100 WARN Plugin: The queue is long', '10:02:00.900 ERROR Plugin: The queue is full'],
+    1: ['10:02:00.100 INFO Plugin: The queue is long', '10:02:00.900 ERROR Plugin: The queue is full'],
   });
   const args = ['correlate', '.', '--at', '2026-03-02T10:02:00Z', '--zone', 'UTC', '--json'];
   const { out } = await runCli(args, { cwd: new LogFolder(files).path });
@@ -16,6 +16,7 @@ it("a server's row has its error, even if a warning is nearer", async () => {
   const { before: _before, keyLines: _keyLines, ...answer } = JSON.parse(out) as Correlation;
   const row = layOutCorrelation(answer).servers.find(({ uri }) => uri.includes('zk-1'));
   assert.match(row?.line?.text ?? '', /The queue is full/);
+  assert.equal(row?.line, row?.log?.marked);
 });
 
 it('a server with only routine lines is listed above if one of them is', async () => {

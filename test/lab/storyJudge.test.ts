@@ -5,6 +5,7 @@ import {
   judgeCorrelation,
   type Judgement,
   judgeIncidents,
+  judgeOtherEnd,
   KINDS,
 } from '../../scripts/lab/chaos/judge/judge.mjs';
 
@@ -290,6 +291,28 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
     ['no step for the server that is out', stillOut('Check server 3.'), ['absent steps'], LASTING],
   ],
 };
+
+describe('the judge of a mark', () => {
+  const pair = { to: ['zk3/zookeeper/zookeeper.log:20', 'zk3/zookeeper/zookeeper.log:31'], isNamed: true };
+  const log = (host: string, marked?: object): object => ({
+    uri: `file:///logs/${host}/zookeeper/zookeeper.log`,
+    marked,
+  });
+  const rows: [name: string, logs: object[], isNamed: boolean, verdicts: string[]][] = [
+    ['the other end', [log('zk3', { line: 31, isOtherEnd: true }), log('zk2', { line: 5 })], true, ['right']],
+    ['another line of that log', [log('zk3', { line: 25 })], true, ['false']],
+    ['no mark in that log', [log('zk3')], true, ['absent']],
+    ['an end in a third log', [log('zk2', { line: 5, isOtherEnd: true })], true, ['false']],
+    ['the nearest line, if no id is logged', [log('zk3', { line: 25 })], false, []],
+    ['a wrong end, if no id is logged', [log('zk3', { line: 25, isOtherEnd: true })], false, ['false']],
+  ];
+  for (const [name, logs, isNamed, verdicts] of rows)
+    it(`judges ${name} as ${verdicts.join() || 'no statement'}`, () =>
+      assert.deepEqual(
+        judgeOtherEnd({ logs }, { ...pair, isNamed }).map(({ verdict }) => verdict),
+        verdicts,
+      ));
+});
 
 describe('the judge of a story', () => {
   it('finds each kind but the steps right in the right answer', () => {

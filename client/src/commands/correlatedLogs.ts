@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { requests } from '#protocol';
+import { lineOfLog, requests } from '#protocol';
 import { requestCorrelation } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import { locationOfHit } from '../correlation/correlations.ts';
@@ -15,7 +15,7 @@ export async function openHit(
   branch: HitBranch | undefined,
   toSide: boolean,
 ): Promise<void> {
-  const hit = branch?.hit ?? branch?.log.nearest;
+  const hit = branch && (branch.hit ?? lineOfLog(branch.log));
   if (!branch || !hit) return;
   services.correlations.choose(branch.log.uri, locationOfHit(branch.log.uri, hit));
   const column = toSide ? { viewColumn: columnBeside() } : {};

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import type { Correlation } from '#protocol';
+import { type Correlation, lineOfLog } from '#protocol';
 import { type EditorLocation, isShownBy, locationOfHit, type Visit } from '../correlation/correlations.ts';
 import { editorLineOf, isInView, openAt, openLine } from '../navigation/openAt.ts';
 import { asPendingMove, pendingMove } from '../navigation/pendingMove.ts';
@@ -9,7 +9,7 @@ import { locationInLog, type LogLine } from '../documents/slices.ts';
 import { escapeLabel } from '../views/labels.ts';
 import { editorIn, rememberLayout, restoreLayout } from '../views/layout.ts';
 import { markLabel } from '../views/lineUp/markLabel.ts';
-import { findMoment } from '../views/lineUp/moment.ts';
+import { nextPane } from '../views/lineUp/nextPane.ts';
 import { groupForOtherLogs } from '../views/otherLogsGroup.ts';
 import { logsToVisit } from '../views/pickLines.ts';
 
@@ -42,10 +42,15 @@ export async function stepThroughLogs(services: Services, step: 1 | -1): Promise
 }
 
 async function stepToPane(services: Services, step: 1 | -1): Promise<void> {
-  const { lineUp } = services;
+  const { correlations, lineUp } = services;
   const activeColumn = vscode.window.tabGroups.activeTabGroup.viewColumn;
-  const editors = step > 0 ? lineUp.markedEditors() : lineUp.markedEditors().toReversed();
-  const editor = editors.find(({ viewColumn = 0 }) => (viewColumn - activeColumn) * step > 0) ?? editors[0];
+  const panes = lineUp.markedEditors().map((editor) => ({
+    editor,
+    column: Number(editor.viewColumn),
+    isOtherEnd: lineUp.showsOtherEnd(editor),
+  }));
+  const originColumn = correlations.visit?.originColumn ?? activeColumn;
+  const editor = nextPane(panes, { originColumn, activeColumn }, step)?.editor;
   const line = editor && lineUp.markedLine(editor);
   if (!editor || line === undefined) return;
   lineUp.remember(editor);
@@ -72,13 +77,13 @@ async function stepToLog(services: Services, visit: Visit, answer: Correlation, 
   if (label !== '') vscode.window.setStatusBarMessage(`$(target) ${escapeLabel(label)}`, 5_000);
 }
 
-/** Lists the starting line, the chosen one, and the moment in every other log. */
+/** Lists the starting line, the chosen one, and the marked line of every other log. */
 function listStops(answer: Correlation, { chosen }: Visit): Stop[] {
   const { pivot } = answer;
   const start = pivot.uri === undefined ? [] : [{ location: locationOfHit(pivot.uri, pivot) }];
   const others = logsToVisit(answer, chosen?.uri).flatMap((uri) => {
-    const log = answer.logs.filter((other) => other.uri === uri);
-    const record = findMoment({ ...answer, logs: log }, (other) => other === uri)?.record;
+    const log = answer.logs.find((other) => other.uri === uri);
+    const record = log && lineOfLog(log);
     return record && uri !== pivot.uri ? { uri, location: locationOfHit(uri, record) } : [];
   });
   return [...start, ...(chosen ? [chosen] : []), ...others];

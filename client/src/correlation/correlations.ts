@@ -1,8 +1,7 @@
 import * as vscode from 'vscode';
-import type { CorrelateParams, Correlation, Hit, KeyLine, ListedLine } from '#protocol';
+import { type CorrelateParams, type Correlation, type Hit, type IsInFile, logInFile } from '#protocol';
 import { firstLineShown, locationInLog } from '../documents/slices.ts';
 import type { WayBack } from '../navigation/places.ts';
-import { findMoment, type IsInFile } from '../views/lineUp/moment.ts';
 
 /** A range of lines in a file, as an editor shows it. */
 export interface EditorLocation {
@@ -141,7 +140,7 @@ export class Correlations implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  /** Returns the marked line of the log that a document shows. A log that does not cover the moment has none. */
+  /** Returns the marked line of the log that a document shows. A log that misses the moment has none. */
   markIn(document: vscode.Uri): EditorLocation | undefined {
     const answer = this.marked;
     if (!answer) return undefined;
@@ -149,8 +148,11 @@ export class Correlations implements vscode.Disposable {
     const isPreviewed = this.#previewed && fileKey(this.#previewed.uri) === file;
     const chosen = isPreviewed ? this.#previewed : this.#visit?.marks.get(file);
     if (chosen && chosen.byte === undefined) return chosen;
-    const moment = findMoment(answer, isShownBy(document));
-    return moment?.record && moment.gap === undefined ? locationOfHit(moment.uri, moment.record) : undefined;
+    const { pivot } = answer;
+    const isInFile = isShownBy(document);
+    if (pivot.uri !== undefined && isInFile(pivot.uri)) return locationOfHit(pivot.uri, pivot);
+    const log = logInFile(answer, isInFile);
+    return log?.marked && locationOfHit(log.uri, log.marked);
   }
 
   /** Moves the mark of a file to a line, until the next call. */
@@ -187,8 +189,14 @@ export class Correlations implements vscode.Disposable {
   }
 }
 
-const urisIn = ({ pivot, logs, keyLines = [], incident }: Correlation): (string | undefined)[] =>
-  [pivot, ...logs, ...keyLines, ...(incident?.lines ?? [])].map(({ uri }) => uri);
+const urisIn = ({
+  pivot,
+  logs,
+  openLogs = [],
+  keyLines = [],
+  incident,
+}: Correlation): (string | undefined)[] =>
+  [pivot, ...logs, ...openLogs, ...keyLines, ...(incident?.lines ?? [])].map(({ uri }) => uri);
 
 /** Is equal for a file and all its slices. */
 const fileKey = (uri: vscode.Uri): string => locationInLog(uri, 0).uri.with({ fragment: '' }).toString();
@@ -203,9 +211,8 @@ export const isShownBy =
 export const fileOf = (uri: string): vscode.Uri => vscode.Uri.parse(uri).with({ fragment: '' });
 
 /** Returns where a record of a correlation appears in an editor. */
-export function locationOfHit(uri: string, hit: Hit | KeyLine | ListedLine): EditorLocation {
+export function locationOfHit(uri: string, hit: Hit): EditorLocation {
   const line = hit.line ?? 0;
-  if (!('byteOffset' in hit)) return { uri: fileOf(uri), line, endLine: line, message: hit.text };
   const location = { uri: fileOf(uri), line, endLine: hit.endLine ?? line, message: hit.text };
   return hit.line === undefined ? { ...location, byte: hit.byteOffset } : location;
 }

@@ -156,9 +156,7 @@ export class Slices implements vscode.Disposable {
     if (location.uri.scheme === SLICE_SCHEME) return location;
     // The logs that share a file open in one tab.
     const uri = location.uri.scheme === 'file' ? location.uri.with({ fragment: '' }) : location.uri;
-    const { byte } = location;
-    const line = byte === undefined ? location.line : await this.#lineAt(uri, byte);
-    const lineInLog = { uri, line };
+    const lineInLog = await this.#withLineNumber({ ...location, uri });
     const logInfo = await this.requestLogInfo(uri).catch(() => undefined);
     const isSliced = logInfo && (!logInfo.isText || opensAsSlice(uri, logInfo.bytes));
     const hasTab = tabsOf(uri).some(({ slice }) => slice === undefined);
@@ -170,7 +168,8 @@ export class Slices implements vscode.Disposable {
   }
 
   /** Returns an open slice with a line of a log, or else a new one. Rejects if the user cancels. */
-  async sliceFor(location: LogLine): Promise<DocumentLine> {
+  async sliceFor(lineOrByte: LogLine): Promise<DocumentLine> {
+    const location = await this.#withLineNumber(lineOrByte);
     const open = openSliceWith(location);
     if (open) return open;
     const answer = await this.request({ source: location.uri.toString(), at: { line: location.line } });
@@ -215,15 +214,16 @@ export class Slices implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  /** Finds the line that starts at a byte offset, which may scan the log. Rejects if the user cancels. */
-  async #lineAt(uri: vscode.Uri, byte: number): Promise<number> {
+  /** Finds the number of a line that is given by its offset, which may scan the log. Rejects if the user cancels. */
+  async #withLineNumber({ uri, line, byte }: LogLine): Promise<LogLine> {
+    if (byte === undefined) return { uri, line };
     const params: LogDisplayInfoParams = { uri: uri.toString(), byte };
     const answer = await withProgress(t('Reading the log…'), async (token) => {
       const client = await this.#server.client();
       return client.sendRequest<LogDisplayInfo>(requests.showing, params, token);
     });
     if (answer?.line === undefined) throw new vscode.CancellationError();
-    return answer.line;
+    return { uri, line: answer.line };
   }
 }
 

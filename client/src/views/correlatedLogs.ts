@@ -11,6 +11,7 @@ import {
   type Highlight,
   type Hit,
   type LineLocation,
+  lineOfLog,
   type LogHits,
   nodeLabel,
   visibleText,
@@ -161,8 +162,10 @@ function serverBranches({ logs, gc = [], pivot }: Correlation): CorrelationBranc
 }
 
 function hitBranches(log: LogHits): CorrelationBranch[] {
-  const hits: CorrelationBranch[] = log.hits.map((hit) => ({ kind: 'hit', log, hit }));
-  if (hits.length === 0 && log.nearest) hits.push({ kind: 'hit', log, hit: log.nearest });
+  const line = lineOfLog(log);
+  const isOutside = line && !log.hits.some(({ byteOffset }) => byteOffset === line.byteOffset);
+  const shown = isOutside ? [...log.hits, line].sort((a, b) => a.instant - b.instant) : log.hits;
+  const hits: CorrelationBranch[] = shown.map((hit) => ({ kind: 'hit', log, hit }));
   if (log.more > 0) hits.push({ kind: 'note', text: t('{0} more in this time window', log.more) });
   return hits;
 }
@@ -259,15 +262,15 @@ const openLineCommand = ({ uri, line, text }: LineLocation & { readonly text?: s
 });
 
 function logItem(log: LogHits): vscode.TreeItem {
-  const { nearest } = log;
-  const state = nearest ? vscode.TreeItemCollapsibleState.Collapsed : vscode.TreeItemCollapsibleState.None;
-  const item = new vscode.TreeItem(fileAndLine(log.uri, nearest), state);
+  const line = lineOfLog(log);
+  const state = line ? vscode.TreeItemCollapsibleState.Collapsed : vscode.TreeItemCollapsibleState.None;
+  const item = new vscode.TreeItem(fileAndLine(log.uri, line), state);
   item.iconPath = log.remark ? WARNING : new vscode.ThemeIcon(formatIcon(log.format));
   item.description = visibleText(describeLog(log));
   item.tooltip = visibleText(
     t('{0}. Time zone: {1} ({2}). {3}', log.explanation, zoneLabel(log.zone.name), log.zone.reason, log.uri),
   );
-  item.contextValue = nearest ? 'log' : 'mute';
+  item.contextValue = line ? 'log' : 'mute';
   return item;
 }
 
@@ -282,20 +285,20 @@ function partsItem({ parts, words, key }: FoldedLogs): vscode.TreeItem {
   return item;
 }
 
-/** Describes a log's nearest record if it is near, or else how far away it is. */
+/** Describes a log's marked line, or else how far away its nearest record is. */
 function describeLog(log: LogHits): string {
-  const { node, format, clockNote, landing, explanation, remark, nearest, provisional } = log;
-  const isNear = landing === 'exact' || landing === 'before' || landing === 'after';
+  const { node, format, clockNote, landing, explanation, remark, marked, provisional } = log;
+  const isDistant = landing === 'silent' && marked?.rule === 'nearest';
   const progressNote = provisional && t('still being read');
-  if (!isNear || !nearest) return [explanation, progressNote].filter(Boolean).join('  ');
+  if (!marked || isDistant) return [explanation, progressNote].filter(Boolean).join('  ');
   // A server's branch shows this note once for all its logs.
   const note = node === undefined && clockNote;
   return [
-    formatDelta(nearest.deltaMs),
+    formatDelta(marked.deltaMs),
     note,
     remark,
-    loggedLevel(format, nearest),
-    displayText(nearest),
+    loggedLevel(format, marked),
+    displayText(marked),
     progressNote,
   ]
     .filter(Boolean)

@@ -4,6 +4,7 @@ import {
   type CorrelationLayout,
   displayText,
   formatSpan,
+  isPacketLog,
   layOutCorrelation,
   type ListedLine,
   type LogHits,
@@ -103,15 +104,16 @@ function commonStatus(servers: readonly ServerRow[]): string {
 }
 
 /**
- * Lists the logs in the order of "Next Correlated Log": every other server, from the one after that of `chosenUri`,
- * and then the remaining logs. Duplicates are skipped (see {@link findCopies}).
+ * Lists the logs in the order of "Next Correlated Log": the other end, every other server from the one after that of
+ * `chosenUri`, and then the remaining logs. Duplicates are skipped (see {@link findCopies}).
  */
 export function logsToVisit(answer: Correlation, chosenUri?: string): string[] {
-  const { servers, logs, foldedLogs } = pickLayout(answer);
+  const { otherEnds, servers, logs, foldedLogs } = pickLayout(answer);
   const next =
     servers.findIndex((server) => !server.isOwn && server.logs.some(({ uri }) => uri === chosenUri)) + 1;
   const inTurn = [...servers.slice(next), ...servers.slice(0, next)];
-  const rows = [...inTurn.sort((a, b) => Number(a.isOwn) - Number(b.isOwn)), ...logs, ...foldedLogs];
+  inTurn.sort((a, b) => Number(a.isOwn) - Number(b.isOwn));
+  const rows = [...new Set([...otherEnds, ...inTurn, ...logs, ...foldedLogs])];
   const copies = findCopies({ pivot: answer.pivot, logs: rows.flatMap(({ log }) => log ?? []) });
   const uris = new Set(rows.flatMap(({ log, uri }) => (log ? uri : [])));
   return [...uris].filter((uri) => uri !== chosenUri && !copies.has(uri));
@@ -215,7 +217,14 @@ export interface RankedRow {
   readonly uri: string;
   readonly location: { readonly line: number } | undefined;
   /** Absent for an ordinary line. */
-  readonly role?: VerdictRow['role'] | 'unusual' | 'best unusual' | 'late unusual' | 'quiet' | 'change';
+  readonly role?:
+    | VerdictRow['role']
+    | 'other end'
+    | 'unusual'
+    | 'best unusual'
+    | 'late unusual'
+    | 'quiet'
+    | 'change';
   /** What makes the row notable: `its pause of 12.9 s covers this moment`. */
   readonly remark?: string | undefined;
   /** The command that Enter runs on the row's log, instead of opening it. */
@@ -231,9 +240,9 @@ export const verdictRowOf = <Row extends RankedRow>(rows: readonly Row[]): Row |
   rows.find(({ role }) => role === 'cause') ?? rows.find(isVerdictRow);
 
 /**
- * Returns the row to select first: the named action, the cause, or without a finding the best unusual row. Then come
- * lines of other logs, those of the starting log, the row that leads to the explanation, the quiet logs, and last an
- * assistant. It is never the starting line.
+ * Returns the row to select first: the other end, the named action, the cause, or without a finding the best unusual
+ * row. Then come lines of other logs, those of the starting log, packets, the row that leads to the explanation, the
+ * quiet logs, and last an assistant. It is never the starting line.
  *
  * If only open tabs were searched, the row is in one of them. Until the key lines are known, a row with a remark,
  * such as a pause at that time, comes before other lines.
@@ -243,23 +252,27 @@ export function initialRow<Row extends RankedRow>(
   { pivot, logs, scope, highlights }: Correlation,
 ): Row | undefined {
   const otherUris = new Set(logs.map(({ uri }) => uri));
-  const targets = rows.filter(
+  const packetUris = new Set(logs.filter(isPacketLog).map(({ uri }) => uri));
+  const reachable = rows.filter(
     ({ location, uri }) =>
       location &&
       (scope.name === 'open' ? otherUris.has(uri) : uri !== pivot.uri || location.line !== pivot.line),
   );
+  const targets = reachable.filter(({ uri }) => !packetUris.has(uri));
   const withRole = (role: RankedRow['role']): Row | undefined => targets.find((row) => row.role === role);
   return (
+    withRole('other end') ??
     withRole('action') ??
     withRole('cause') ??
     withRole('best unusual') ??
     (highlights ? undefined : targets.find(({ remark }) => remark !== undefined)) ??
     targets.find(({ role, uri }) => role === undefined && uri !== pivot.uri) ??
     withRole(undefined) ??
+    reachable.find(({ uri, role }) => packetUris.has(uri) && role !== 'quiet') ??
     rows.find(({ key, command }) => key === 'incident' && command) ??
     withRole('late unusual') ??
     withRole('unusual') ??
-    withRole('quiet') ??
+    reachable.find(({ role }) => role === 'quiet') ??
     rows.find(({ key }) => key === FOLDS.servers || key === FOLDS.absent) ??
     rows.find(({ key }) => key === ASK_KEY)
   );

@@ -48,7 +48,7 @@ export class PickPreviews {
     const layout = await rememberLayout();
     visit.wayBack.layout = layout;
     const previews = new PickPreviews(services, visit, line, layout);
-    await services.lineUp.begin(previews.#stays);
+    await services.lineUp.begin(previews.#stays, line);
     return previews;
   }
 

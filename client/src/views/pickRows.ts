@@ -68,7 +68,7 @@ export function latePartOf({ still, before }: Correlation): Late {
 }
 
 /**
- * Builds the rows of a correlation: the verdict, one list of lines, and the servers. `unfolded`
+ * Builds the rows of a correlation: the verdict, the other end, one list of lines, and the servers. `unfolded`
  * has the keys of the open folds and servers. A log whose line is in the list has a row only for a search.
  *
  * What is `late` moves no row. One row is kept free for it, and the rest of a late finding follows the servers.
@@ -106,7 +106,12 @@ export function rowsOf(
           ? [foldRow(FOLDS.lines, moreLinesText(foldedLines.length))]
           : []),
       ];
-  const hasRow = ({ isListed }: LogRow): boolean => isSearching || !isListed;
+  // A late finding leaves each server's row where it is.
+  const otherEnds = layout.otherEnds.filter(
+    (row) => late !== 'finding' || !servers.some((server) => server === row),
+  );
+  const hasRow = (row: LogRow): boolean =>
+    !otherEnds.includes(row) && (isSearching || !row.isListed || (late === 'finding' && 'logs' in row));
   const rest = new Map(foldedLogs.filter(hasRow).map((row) => [row.uri, row]));
   // Which servers are quiet is known only with the finding.
   const shared = [
@@ -117,14 +122,16 @@ export function rowsOf(
     ...servers.filter((server) => hasRow(server) && !shared.some(({ members }) => members.includes(server))),
     ...shared.flatMap(({ key, members }) => (unfolded.has(key) ? members : [])),
   ];
-  const serverRows = openServers.flatMap((server) => {
+  const withOtherLogs = (server: LogRow | ServerRow): PickRow[] => {
     const row = logRow(server, answer);
-    const others = server.logs.flatMap(({ uri }) => rest.get(uri) ?? []);
-    if (others.length === 0) return row;
-    if (!unfolded.has(row.key)) return { ...row, buttons: [UNFOLD_SERVER, ...(row.buttons ?? [])] };
+    const others = 'logs' in server ? server.logs.flatMap(({ uri }) => rest.get(uri) ?? []) : [];
+    if (others.length === 0) return [row];
+    if (!unfolded.has(row.key)) return [{ ...row, buttons: [UNFOLD_SERVER, ...(row.buttons ?? [])] }];
     for (const { uri } of others) rest.delete(uri);
     return [row, ...others.map((log) => logRow(log, answer))];
-  });
+  };
+  const atOtherEnd = section(t('other end'), otherEnds.flatMap(withOtherLogs));
+  const serverRows = openServers.flatMap(withOtherLogs);
   const isOpen = unfolded.has(FOLDS.logs) || rest.size === 0;
   const answerRows = [...verdictRows(answer).map((row) => statementRow(row, answer)), ...offerRows(answer)];
   // A state that is not part of the verdict comes last. Above lost data, it would read as an all-clear.
@@ -145,7 +152,7 @@ export function rowsOf(
     ...unreadRow(answer),
   ]);
   if (late !== 'finding') {
-    const rows = [...answerRows, ...unusualRows, ...inTimeOrder, ...atThisMoment];
+    const rows = [...answerRows, ...unusualRows, ...atOtherEnd, ...inTimeOrder, ...atThisMoment];
     return rows.slice(rows.findIndex(isSelectable));
   }
   const first =
@@ -160,6 +167,7 @@ export function rowsOf(
     ...atThisMoment,
     ...others,
     ...unusualRows,
+    ...atOtherEnd,
     ...inTimeOrder,
   ];
 }
@@ -348,6 +356,7 @@ function logRow(row: LogRow | ServerRow, { gc = [] }: Correlation): PickRow {
     remark,
     buttons: [...(line ? [OPEN_SLICE] : []), ...(clockNote ? [CORRECT_CLOCK] : [])],
     ...(row.status && { role: 'quiet' }),
+    ...(log?.marked?.isOtherEnd && { role: 'other end' }),
   };
 }
 

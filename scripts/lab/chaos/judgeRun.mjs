@@ -1,8 +1,9 @@
 // Asks a build of log-lens about one kept story, and judges its answers.
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { judgeCorrelation, judgeIncidents } from './judge/judge.mjs';
+import { judgeCorrelation, judgeIncidents, judgeOtherEnd } from './judge/judge.mjs';
 import { firstWarnings, withStrays } from './keptStory.mjs';
+import { findPairs } from './pairs.mjs';
 import { reductionsOf } from './reductions.mjs';
 
 /**
@@ -27,6 +28,11 @@ export async function judgeStory(logs, recorded, ask) {
   for (const warning of firstWarnings(truth, logs)) {
     const args = ['correlate', '.', '--at', warning.place];
     const judgements = judgeCorrelation(await answerTo(args), warning, overview, truth);
+    results.push({ source: 'correlate', question: args.join(' '), judgements });
+  }
+  for (const pair of findPairs(truth, logs)) {
+    const args = ['correlate', '.', '--at', pair.from];
+    const judgements = judgeOtherEnd(await answerTo(args), pair);
     results.push({ source: 'correlate', question: args.join(' '), judgements });
   }
   return results;

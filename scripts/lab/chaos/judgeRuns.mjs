@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runBuild } from '../diagnose.mjs';
-import { KINDS } from './judge/judge.mjs';
+import { KINDS, MARKS } from './judge/judge.mjs';
 import { judgeReductions, judgeStory } from './judgeRun.mjs';
 import { findFlaw } from './truth.mjs';
 
@@ -40,7 +40,7 @@ export function describeTotals(stories) {
       '',
       SOURCES.flatMap(() => VERDICTS),
     ),
-    ...KINDS.map((kind) =>
+    ...[...KINDS, MARKS].map((kind) =>
       row(
         kind,
         SOURCES.flatMap((source) => VERDICTS.map((verdict) => count(source, kind, verdict))),

@@ -8,11 +8,11 @@ import { LONG_TIMEOUT_MS } from './judge/facts.mjs';
  * @typedef {{ place: string, at: number, fault?: import('./truth.mjs').Fault }} Warning `place` is `FILE:LINE`
  */
 
-const SERVER_LOG = 'zookeeper/zookeeper.log';
-const CLIENT_LOG = 'agent/agent.log';
+export const SERVER_LOG = 'zookeeper/zookeeper.log';
+export const CLIENT_LOG = 'agent/agent.log';
 
 /** Returns the dated lines of a host's log, with their true times. @param {string} logs @param {Truth} truth */
-function linesOf(logs, host, file, { steps }) {
+export function linesOf(logs, host, file, { steps }) {
   const path = join(logs, host, file);
   const step = steps.find((any) => any.host === host);
   const lines = [];

@@ -59,9 +59,11 @@ export interface Correlation {
   /** Which logs were queried, and why. */
   scope: { name: 'open' | 'workspace' | 'paths'; reason: string; isOneEnsemble?: true };
   /**
-   * Every other log in scope, nearest first. The logs of {@link overlappingPauses} come before all others.
+   * Every other log in scope, nearest first. The other end and the logs of {@link overlappingPauses} come before all others.
    */
   logs: LogHits[];
+  /** For an editor: its open logs that {@link logs} lacks or has only in part, such as copies. */
+  openLogs?: LogHits[];
   /** The names that stand for the writers of excerpts which show no host or myid: `server at line 12`. */
   placeholderNames?: string[];
   /** URIs of logs that cannot be read yet. Their results follow later. */
@@ -309,6 +311,11 @@ export interface LogHits extends LogWriter {
   set?: RotationPosition;
   nearest?: Hit;
   /**
+   * The line that every view shows for this log. Present if the log covers the pivot, or has the other end or the
+   * cause.
+   */
+  marked?: Mark;
+  /**
    * Present if {@link nearest} is a routine message, such as a probe. `nearestOther` is the
    * nearest of the {@link hits} that is not. Set together with the key lines.
    */
@@ -346,12 +353,20 @@ export interface Hit {
   named?: string;
 }
 
+/** The one record that stands for the pivot in another log. */
+export interface Mark extends Hit {
+  /** What chose it: the pivot's connection or session, its finding, a warning in the window, or its time alone. */
+  rule: 'connection' | 'session' | 'cause' | 'warning' | 'nearest';
+  /** Present if it is the other end of the pivot's connection or session. Views put its log first. */
+  isOtherEnd?: true;
+}
+
 /**
  * Lists the logs that must still be read before a provisional answer is final. It includes the pivot's own
  * log while that log's server is unknown.
  */
-export function awaitedUris({ logs, gc = [], window, pivot }: Correlation): string[] {
-  const probed = logs.filter(({ provisional }) => provisional).map(({ uri }) => uri);
+export function awaitedUris({ logs, openLogs = [], gc = [], window, pivot }: Correlation): string[] {
+  const probed = [...logs, ...openLogs].filter(({ provisional }) => provisional).map(({ uri }) => uri);
   const unreadGcLogs = gc.filter(({ provisional }) => provisional).flatMap((verdict) => verdict.logs);
   const pivotUris = window.provisional && pivot.uri !== undefined ? [pivot.uri] : [];
   return [...new Set([...probed, ...unreadGcLogs, ...pivotUris])];

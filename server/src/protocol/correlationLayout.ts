@@ -3,10 +3,20 @@ import { t } from '#translate';
 import type { Correlation, Hit, KeyLine, LogHits, PivotHit } from './correlation.ts';
 import type { LineLocation } from './incidents.ts';
 import { isSameLine } from './lineLocation.ts';
+import {
+  hasLine,
+  isOnlyRoutine,
+  type LogRow,
+  logRow,
+  routineText,
+  type ServerRow,
+  serverRow,
+} from './logRows.ts';
+import { lineOfLog } from './marks.ts';
 import type { LogWriter } from './member.ts';
-import { isError, rankLogs } from './rankLogs.ts';
-import { groupByServer, type ServerLogs, writerNames } from './serverLogs.ts';
-import { directionLines, openTrafficRows } from './traffic.ts';
+import { isWarningOrError, rankLogs } from './rankLogs.ts';
+import { groupByServer, writerNames } from './serverLogs.ts';
+import { directionLines, isOfOtherConnection, openTrafficRows } from './traffic.ts';
 import { DAY_MS } from './units.ts';
 import { neededLabelOf, type UnusualRow } from './unusual.ts';
 
@@ -17,21 +27,6 @@ export interface ListedLine extends Omit<KeyLine, 'count'> {
   readonly isUnusual?: true;
 }
 
-/** One log at the pivot. */
-export interface LogRow extends Pick<ServerLogs, 'name' | 'host'>, Partial<Pick<ServerLogs, 'member'>> {
-  /** Absent if the row stands for the pivot's own log. */
-  readonly log: LogHits | undefined;
-  readonly uri: string;
-  /** Where the row leads. */
-  readonly line: Hit | ListedLine | undefined;
-  /** Shown in place of that line: `only routine`. */
-  readonly status?: string;
-  /** Present if its status only says that its line is in the list. The pick and the terminal leave such a row out. */
-  readonly isListed?: true;
-}
-
-export type ServerRow = ServerLogs & LogRow;
-
 export interface CorrelationLayout {
   /** The open lines, and the folded ones. Both are in time order. */
   readonly lines: ListedLine[];
@@ -40,6 +35,8 @@ export interface CorrelationLayout {
   readonly lateLine: ListedLine | undefined;
   /** The open unusual row to look at first. */
   readonly bestUnusual: ListedLine | undefined;
+  /** The rows of {@link servers} and {@link logs} that show the other end. Their lines are in neither list. */
+  readonly otherEnds: LogRow[];
   readonly servers: ServerRow[];
   /** Those servers that share one row in the pick, because they have nothing to add. Never only one. */
   readonly quietServers: ServerRow[];
@@ -88,7 +85,8 @@ export function layOutCorrelation(
 ): CorrelationLayout {
   const { pivot, before } = answer;
   const nameOf = writerNames(answer);
-  const ranked = rankLogs({ ...answer, logs: answer.logs.map(withoutRoutine) });
+  const ranked = rankLogs(answer);
+  const ends = ranked.flatMap(({ uri, marked }) => (marked?.isOtherEnd ? { ...marked, uri } : []));
   // Only a terminal has the room to say of every server that its log is days away. Of an excerpt, that says nothing.
   const isLeftOut = (log: LogHits | undefined): boolean =>
     log !== undefined && isDaysAway(log) && (room !== undefined || /#L[\d.]+$/.test(log.uri));
@@ -97,7 +95,7 @@ export function layOutCorrelation(
     .slice(0, MAX_SERVERS)
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   const taken = [...except, ...openTrafficRows(answer.incident)].map(({ uri, line }) => lineKey(uri, line));
-  const known = new Set(taken);
+  const known = new Set([...taken, ...ends.map(({ uri, line }) => lineKey(uri, line))]);
   /** Keeps the lines that are not the pivot's, and that no earlier call has kept. */
   const takeNew = (lines: readonly ListedLine[]): ListedLine[] => {
     const kept: ListedLine[] = [];
@@ -112,7 +110,14 @@ export function layOutCorrelation(
   const keyLines = takeNew([...namedActions(answer), ...rankKeyLines(answer, nameOf)]);
   const traffic = takeNew(foldedTraffic(answer));
   const hasRoom = room === undefined;
-  const events = keyLines.filter((line, rank) => hasRoom || !repeatsEvent(line, keyLines.slice(0, rank)));
+  // The leader's error about another follower has the text of the other end.
+  const isOfOtherPeer = (line: ListedLine): boolean =>
+    isOfOtherConnection(line, answer.incident) ||
+    ends.some(({ uri, text }) => uri === line.uri && text === line.text);
+  const events = keyLines.filter(
+    (line, rank) =>
+      !isOfOtherPeer(line) && (hasRoom || !repeatsEvent(line, [...ends, ...keyLines.slice(0, rank)])),
+  );
   const unusualLines = (rows: readonly UnusualRow[] = []): ListedLine[] =>
     takeNew(
       rows.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0)).flatMap((row) => lineOfRow(row, pivot.instant)),
@@ -131,16 +136,16 @@ export function layOutCorrelation(
       ...taken,
       ...lines.flatMap(({ uri, line, text }) => [lineKey(uri, line), lineKey(uri, text)]),
     ]);
-    const left = events.filter(({ uri, line }) => !shown.has(lineKey(uri, line)));
     const isShown = (uri: string, hit: Hit): boolean =>
       [hit.line, hit.text].some((part) => shown.has(lineKey(uri, part))) ||
       (!hasRoom && repeatsEvent({ uri, deltaMs: hit.deltaMs }, lines));
-    const servers = groups.flatMap((group) => serverRow(group, answer, left, isShown) ?? []);
+    const servers = groups.flatMap((group) => serverRow(group, answer, isShown) ?? []);
     const quietServers = unlessSingle(servers.filter(isQuiet));
     const absentServers = findAbsent(servers);
     const sharedRows = [quietServers, absentServers].filter(({ length }) => length > 0);
     const ownRows = servers.filter((row) => !row.isListed && !sharedRows.flat().includes(row));
-    const rowCount = count + ownRows.length + sharedRows.length;
+    const ownEnds = ends.filter(({ uri }) => !servers.some((row) => row.uri === uri));
+    const rowCount = count + ownRows.length + sharedRows.length + ownEnds.length;
     return !hasRoom && rowCount > room && count > OPEN_LINES.min
       ? withLines(count - 1)
       : { lines, shown, servers, quietServers, absentServers };
@@ -152,13 +157,12 @@ export function layOutCorrelation(
   const ofServers = new Set(servers.map(({ log }) => log));
   const others = ranked.filter((log) => !ofServers.has(log));
   const needsFold = others.length > MAX_OPEN_LOGS && servers.some(({ log }) => log);
-  const logs = needsFold
-    ? []
-    : others
-        .filter((log) => !isLeftOut(log) && !shown.has(lineKey(log.uri, log.nearest?.line)))
-        .slice(0, MAX_OPEN_LOGS);
+  const logs = others
+    .filter((log) => log.marked?.isOtherEnd ?? !needsFold)
+    .filter((log) => !isLeftOut(log) && !shown.has(lineKey(log.uri, lineOfLog(log)?.line)))
+    .slice(0, MAX_OPEN_LOGS);
   const logRows = logs.map((log) => ({
-    ...logRow(log, nameOf(log), shown),
+    ...logRow(log, nameOf(log), () => false),
     ...(isOnlyRoutine(log) && !log.remark && { status: routineText(log) }),
   }));
   for (const { uri, line, status } of [...servers, ...logRows])
@@ -171,11 +175,14 @@ export function layOutCorrelation(
       .sort(byTime),
     lateLine,
     bestUnusual: isLate ? undefined : bestOf(unusual.filter((line) => lines.includes(line))),
+    otherEnds: ends.flatMap((end) => [...servers, ...logRows].filter(({ uri }) => uri === end.uri)),
     servers,
     quietServers,
     absentServers,
     logs: logRows,
-    foldedLogs: others.filter((log) => !logs.includes(log)).map((log) => logRow(log, nameOf(log), known)),
+    foldedLogs: others
+      .filter((log) => !logs.includes(log))
+      .map((log) => logRow(log, nameOf(log), (uri, { line }) => known.has(lineKey(uri, line)))),
   };
 }
 
@@ -184,12 +191,13 @@ const MAX_WARNING_LEAD_MS = 30_000;
 
 /** Returns the best line, but none that came after the trouble had begun. */
 function bestOf(bestFirst: readonly ListedLine[]): ListedLine | undefined {
-  const warnings = bestFirst.filter((line) => severityOf(line) && line.deltaMs >= -MAX_WARNING_LEAD_MS);
+  const warnings = bestFirst.filter(
+    (line) => isWarningOrError(line.level) && line.deltaMs >= -MAX_WARNING_LEAD_MS,
+  );
   return bestFirst.find((line) => warnings.every(({ instant }) => line.instant <= instant));
 }
 
-const isDaysAway = ({ hits, nearest }: LogHits): boolean =>
-  hits.length === 0 && Math.abs(nearest?.deltaMs ?? 0) >= DAY_MS;
+const isDaysAway = (log: LogHits): boolean => !hasLine(log) && Math.abs(log.nearest?.deltaMs ?? 0) >= DAY_MS;
 
 /** Whether a server has nothing to add. A log that misses the moment, or has a wrong clock, does not show that. */
 const isQuiet = ({ name, status, log }: ServerRow): boolean =>
@@ -213,8 +221,10 @@ function findAbsent(servers: readonly ServerRow[]): ServerRow[] {
   return unlessSingle(ended.length >= later.length ? ended : later);
 }
 
+type TimedLine = Pick<ListedLine, 'uri' | 'deltaMs' | 'undated'>;
+
 /** Whether a line was logged together with one of some others, in the same log. */
-const repeatsEvent = (line: Pick<ListedLine, 'uri' | 'deltaMs'>, others: readonly ListedLine[]): boolean =>
+const repeatsEvent = (line: TimedLine, others: readonly TimedLine[]): boolean =>
   others.some(
     ({ uri, deltaMs, undated }) =>
       !undated && uri === line.uri && Math.abs(deltaMs - line.deltaMs) < SAME_ROW_MS,
@@ -233,9 +243,6 @@ function foldedTraffic({ incident, pivot }: Correlation): ListedLine[] {
 }
 
 const byTime = (a: ListedLine, b: ListedLine): number => a.instant - b.instant;
-
-const withoutRoutine = (log: LogHits): LogHits =>
-  log.routine?.nearestOther && !log.remark ? { ...log, nearest: log.routine.nearestOther } : log;
 
 /** Lists the line of each action that the verdict names. */
 const namedActions = ({ incident, pivot }: Correlation): ListedLine[] =>
@@ -282,77 +289,6 @@ const lineOfRow = (row: UnusualRow, at: number): ListedLine[] =>
       isUnusual: true,
     };
   });
-
-const severityOf = ({ level }: Pick<Hit, 'level'>): number => (isError(level) ? 2 : Number(level === 'WARN'));
-
-/** Whether all the hits of a log are routine. A warning may be steady only because its fault lasts. */
-const isOnlyRoutine = ({ routine, nearest }: LogHits): boolean =>
-  routine !== undefined && !routine.nearestOther && !(nearest && severityOf(nearest));
-
-const routineText = ({ more }: LogHits): string =>
-  more === 0 ? t('only routine') : t('the nearest lines are routine');
-
-const listedAbove = (): Pick<LogRow, 'status' | 'isListed'> => ({
-  status: t('listed above'),
-  isListed: true,
-});
-
-function logRow(log: LogHits, name: string, listed: ReadonlySet<string>): LogRow {
-  const { uri, nearest: line, hits, explanation, writerName, program = '' } = log;
-  const isListed = hits.length > 0 && listed.has(lineKey(uri, line?.line));
-  const isNamed = writerName !== undefined || `${name} ${uri.slice(uri.lastIndexOf('/'))}`.includes(program);
-  return {
-    name: isNamed ? name : `${name} ${program}`.trim(),
-    host: '',
-    log,
-    uri,
-    line,
-    ...(hits.length === 0 && explanation !== '' && { status: explanation }),
-    ...(isListed && listedAbove()),
-  };
-}
-
-/**
- * Chooses a server's most notable line that is not shown yet. Its own log comes before those of its host. The
- * pivot's server has no row if it has nothing but the pivot.
- */
-function serverRow(
-  server: ServerLogs,
-  { pivot, keyLines }: Correlation,
-  foldedKeyLines: readonly ListedLine[],
-  isShown: (uri: string, hit: Hit) => boolean,
-): ServerRow | undefined {
-  const { main, logs } = server;
-  const uri = main?.uri ?? pivot.uri ?? '';
-  const rowOf = (log: LogHits, line: Hit | undefined): ServerRow[] =>
-    line && !isShown(log.uri, line) ? [{ ...server, log, uri: log.uri, line }] : [];
-  const row = { ...server, log: main, uri, line: main?.nearest };
-  const isNotable = (log: LogHits): boolean => log.hits.length > 0 && !isOnlyRoutine(log);
-  // A line that notes quote leads to its original.
-  const warnings = (main?.uri === pivot.uri ? [] : (main?.hits ?? []))
-    .filter(severityOf)
-    .sort((a, b) => severityOf(b) - severityOf(a) || Math.abs(a.deltaMs) - Math.abs(b.deltaMs));
-  const [best] = [
-    // Until the key lines are known, nothing else shows a pause.
-    ...logs.flatMap((log) => (log.remark && !keyLines ? rowOf(log, log.nearest) : [])),
-    ...foldedKeyLines.flatMap((line) =>
-      line.uri === uri && main?.uri !== pivot.uri ? { ...row, line } : [],
-    ),
-    ...(main && isNotable(main) ? [...warnings, main.nearest].flatMap((hit) => rowOf(main, hit)) : []),
-    ...logs.flatMap((log) =>
-      isNotable(log) &&
-      (!log.routine || log.routine.nearestOther) &&
-      isError(log.nearest?.level) &&
-      !log.remark
-        ? rowOf(log, log.nearest)
-        : [],
-    ),
-  ];
-  if (best || !main) return best;
-  if (main.hits.length === 0) return { ...row, status: main.explanation };
-  const isListed = isNotable(main) || main.hits.some((hit) => isShown(uri, hit));
-  return isListed ? { ...row, ...listedAbove() } : { ...row, status: routineText(main) };
-}
 
 export function moreLinesText(count: number): string {
   if (count === 0) return t('No more lines');

@@ -17,7 +17,7 @@ export interface FoldedLogs {
 export function foldRotatedFiles(logs: readonly LogHits[]): (LogHits | FoldedLogs)[] {
   const folded = new Map<string, FoldedLogs>();
   for (const [key, parts] of groupByRotatedLog(logs)) {
-    const distant = parts.filter(missesPivot);
+    const distant = parts.filter((part) => missesPivot(part) && !part.marked);
     // The pivot's own file is not in `logs`, so a missing part means that it covers the pivot.
     const isPivotCovered = distant.length < parts.length || parts.length < (parts[0]?.set?.of ?? 0);
     const foldable = isPivotCovered ? distant : distant.slice(1);

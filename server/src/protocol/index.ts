@@ -38,6 +38,8 @@ export { asciiPunctuation } from './asciiPunctuation.ts';
 export { awaitedUris, isAboutPeriod, LOGS_PER_PARTIAL_RESULT, withPrecisionOf } from './correlation.ts';
 export type { Unusual, UnusualRow } from './unusual.ts';
 export * from './correlationLayout.ts';
+export type { LogRow, ServerRow } from './logRows.ts';
+export * from './marks.ts';
 export { writerNames } from './serverLogs.ts';
 export { bundleRequests } from './bundle.ts';
 export {
@@ -65,4 +67,4 @@ export { textWidth } from './textWidth.ts';
 export { truncated } from './truncated.ts';
 export { visibleText } from './visibleText.ts';
 export { type PacketSelection, wiresharkFilter } from './wireshark.ts';
-export { isDebug, isError, rankLogs } from './rankLogs.ts';
+export { isDebug, isError, isPacketLog, rankLogs } from './rankLogs.ts';

@@ -82,7 +82,8 @@ export function groupByServer(
     const wasOut = incident?.outages.some(({ node }) => node === writer.node && !hosts.has(node));
     if (!member && !wasOut && !logs.some(isServerLog)) return [];
     const covering = logs.find(
-      (log) => isServerLog(log) && (log.hits.length > 0 || log.landing === 'silent'),
+      (log) =>
+        isServerLog(log) && (log.marked?.isOtherEnd || log.hits.length > 0 || log.landing === 'silent'),
     );
     const main = covering ?? (isOwn ? undefined : (logs.find(isServerLog) ?? logs[0]));
     const host = member && !name.includes(member.name) ? hostOf(member, answer).replace(POD_DOMAIN, '') : '';

@@ -1,6 +1,6 @@
 import type { ServerName } from './cause.ts';
 import type { IncidentLine } from './incidentLine.ts';
-import type { LineLocation } from './lineLocation.ts';
+import { isSameLine, type LineLocation } from './lineLocation.ts';
 
 export type TrafficOutcome = 'lost' | 'late' | 'unread' | 'reset' | 'delivered' | 'unknown';
 
@@ -62,6 +62,10 @@ export const directionLines = ({ traffic = [] }: WithTraffic = {}): (IncidentLin
     .filter(({ inconclusive }) => !inconclusive)
     .flatMap(({ words, lines }) => lines.map((line) => ({ ...line, words })));
 
+/** Whether a line shows the traffic of another connection than the first. */
+export const isOfOtherConnection = (line: LineLocation, { traffic = [] }: WithTraffic = {}): boolean =>
+  traffic.findIndex(({ lines }) => lines.some((other) => isSameLine(other, line))) >= 2;
+
 /** Lists the rows about the traffic: its directions, and what the data misses. */
 export const trafficRows = (incident: WithTraffic = {}): TrafficRow[] => [
   ...directionLines(incident),
@@ -72,9 +76,12 @@ export const trafficRows = (incident: WithTraffic = {}): TrafficRow[] => [
 export const openTrafficRows = (incident: WithTraffic = {}): TrafficRow[] =>
   incident.trafficFolded ? [] : trafficRows(incident);
 
-/** Puts first the connection that the same two servers lost nearest to an instant. */
-export function trafficNear(traffic: readonly Traffic[], at: number): Traffic[] {
-  const ends = [traffic[0]?.from.node, traffic[0]?.to.node];
+/** Puts first the connection of the asked servers, or else of the first two, that was lost nearest to an instant. */
+export function trafficNear(traffic: readonly Traffic[], at: number, myids: readonly number[]): Traffic[] {
+  const askedEnds = ({ from, to }: Traffic): number =>
+    [from, to].filter(({ myid }) => myid !== undefined && myids.includes(myid)).length;
+  const [first] = traffic.toSorted((a, b) => askedEnds(b) - askedEnds(a));
+  const ends = [first?.from.node, first?.to.node];
   const distance = ({ from, to, lostAt }: Traffic): number =>
     ends.includes(from.node) && ends.includes(to.node) ? Math.abs(lostAt - at) : Number.MAX_VALUE;
   return traffic.toSorted((a, b) => distance(a) - distance(b));

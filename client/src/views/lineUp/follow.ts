@@ -102,9 +102,8 @@ export class Follow implements vscode.Disposable {
   }
 
   #reveal(editor: vscode.TextEditor, answer: Correlation): void {
-    // A key line would hold the view still while the user scrolls on.
-    const { incident: _, ...withoutFinding } = answer;
-    const line = lineAtMoment(editor, { ...withoutFinding, keyLines: [] }, this.#allLogs);
+    // The marked line would hold the view still while the user scrolls on.
+    const line = lineAtMoment(editor, answer, this.#allLogs);
     if (line === undefined) return;
     editor.setDecorations(this.#mark, [new vscode.Range(line, 0, line, 0)]);
     centerLine(editor, line);

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import type { Correlation } from '#protocol';
+import { betterPartOf, type Correlation, lineOfLog, type LogHits, logInFile } from '#protocol';
 import {
   type Correlations,
   type EditorLocation,
@@ -7,17 +7,17 @@ import {
   locationOfHit,
 } from '../../correlation/correlations.ts';
 import type { LogLine, Slices } from '../../documents/slices.ts';
-import { editorLineOf } from '../../navigation/openAt.ts';
+import { editorLineOf, isInView } from '../../navigation/openAt.ts';
 import type { Places } from '../../navigation/places.ts';
 import { type AllLogs, isAllLogs } from '../allLogs/view.ts';
 import type { CompactView } from '../compact/view.ts';
 import { clearJumpTargets } from '../jumpDecorations.ts';
-import { readGrid } from '../layout.ts';
+import { editorIn, readGrid } from '../layout.ts';
 import { isOwnSplit } from '../otherLogsGroup.ts';
-import { anchorOf, markedLine, mayBeLog } from './editorLines.ts';
+import { anchorOf, gapIn, markedLine, mayBeLog } from './editorLines.ts';
 import { keyOfEditor, logKey, rememberPlace, showInPlaceOf, withColumnsSwapped } from './editorPlace.ts';
 import { GapNote } from './gapNote.ts';
-import { findMoment, findMomentInOtherPart, type Moment } from './moment.ts';
+import { type HiddenPane, hiddenPanes, showSliceIn } from './largePanes.ts';
 import { centerLine, scrollToRow } from './scroll.ts';
 import { countCoveredRows } from './underPick.ts';
 
@@ -67,19 +67,35 @@ export class LineUp implements vscode.Disposable {
       }),
       vscode.window.tabGroups.onDidChangeTabs(({ opened }) => {
         for (const key of keysOf(opened)) this.#leaveAlone(key);
+        // A log above 50 MB has no editor whose appearing is reported.
+        if (hiddenPanes().some(({ key }) => this.#waiting.has(key))) void this.#updateSoon();
       }),
     );
   }
 
-  /** Lines up all open logs except the one that `stays`, clear of the pick that is about to open. */
-  async begin(stays: vscode.TextEditor | undefined): Promise<void> {
+  /**
+   * Lines up all open logs except the one that `stays`, clear of the pick that is about to open. That one scrolls only
+   * if its `startingLine` is out of view.
+   */
+  async begin(stays: vscode.TextEditor | undefined, startingLine: number | undefined): Promise<void> {
     await this.#queue;
     this.#clearNotes();
     this.#waiting = new Set(keysOf(vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs)));
     if (stays) this.#waiting.delete(keyOfEditor(stays));
-    const visible = visibleEditors().filter(mayBeLog).map(keyOfEditor);
+    const { originColumn, wayBack } = this.#correlations.visit ?? {};
+    // Without an editor, the user has asked from the plain tab of a log above 50 MB.
+    if (wayBack?.origin && !editorIn(originColumn))
+      this.#waiting.delete(logKey(originColumn, wayBack.origin.uri));
+    const visible = [
+      ...visibleEditors().filter(mayBeLog).map(keyOfEditor),
+      ...hiddenPanes().map(({ key }) => key),
+    ];
     this.#underPick = new Map(visible.filter((key) => this.#waiting.has(key)).map((key) => [key, undefined]));
     this.#placed.clear();
+    if (stays && startingLine !== undefined && !isInView(stays, startingLine)) {
+      this.remember(stays);
+      await this.#enqueue(() => this.#show(stays, startingLine));
+    }
     await this.#updateSoon();
   }
 
@@ -112,6 +128,10 @@ export class LineUp implements vscode.Disposable {
 
   markedLine(editor: vscode.TextEditor): number | undefined {
     return markedLine(editor, this.#correlations, this.#allLogs);
+  }
+
+  showsOtherEnd({ document }: vscode.TextEditor): boolean {
+    return this.#logIn(document.uri)?.marked?.isOtherEnd === true;
   }
 
   /** Returns the visible editor of a log. The starting editor comes last, because it should keep its line. */
@@ -165,7 +185,7 @@ export class LineUp implements vscode.Disposable {
       this.#previewing = undefined;
       for (const editor of visibleEditors()) {
         if (!keys.has(keyOfEditor(editor))) continue;
-        const gap = this.#momentIn(editor)?.gap;
+        const gap = gapIn(editor, this.#correlations.marked);
         if (this.markedLine(editor) !== undefined) this.#settle(editor);
         else if (gap !== undefined) this.#gapNote.show(editor, gap, 0);
       }
@@ -208,9 +228,9 @@ export class LineUp implements vscode.Disposable {
     return this.#correlations.visit?.wayBack.places ?? new Map();
   }
 
-  #momentIn({ document }: vscode.TextEditor): Moment | undefined {
+  #logIn(document: vscode.Uri): LogHits | undefined {
     const answer = this.#correlations.marked;
-    return answer && findMoment(answer, isShownBy(document.uri));
+    return answer && logInFile(answer, isShownBy(document));
   }
 
   #leaveAlone(key: string): void {
@@ -228,7 +248,18 @@ export class LineUp implements vscode.Disposable {
     if (this.#waiting.size + this.#returning.size + (this.#underPick?.size ?? 0) === 0) return;
     // VS Code reports where it has put the cursor and the view of a new editor before it answers a later request.
     await this.#enqueue(readGrid);
+    for (const pane of hiddenPanes()) await this.#enqueue(() => this.#openSlice(pane));
     await Promise.all(visibleEditors().map((editor) => this.#enqueue(() => this.#update(editor))));
+  }
+
+  /** Gives a large log an editor, which is then lined up like any other. */
+  async #openSlice(pane: HiddenPane): Promise<void> {
+    const log = this.#logIn(pane.uri);
+    const line = log && lineOfLog(log);
+    if (!line || !this.#waiting.delete(pane.key)) return;
+    const putBack = await showSliceIn(pane, locationOfHit(log.uri, line), this.#slices);
+    if (putBack) this.#places.set(pane.key, putBack);
+    this.#waiting.add(pane.key);
   }
 
   async #update(editor: vscode.TextEditor): Promise<void> {
@@ -253,15 +284,13 @@ export class LineUp implements vscode.Disposable {
     const answer = this.#correlations.marked;
     if (!answer) return;
     if (isAllLogs(editor.document)) return this.#lineUpAllLogs(editor, answer);
-    const moment = this.#momentIn(editor);
-    if (!moment) return;
-    const location = this.#correlations.markIn(editor.document.uri) ?? this.#inOtherPart(answer, moment);
+    const location = this.#inOtherPart(editor, answer) ?? this.#correlations.markIn(editor.document.uri);
+    const gap = gapIn(editor, answer);
     // The line numbers of a large log are known only once it has been read.
-    if (location?.byte !== undefined) return;
+    if (location?.byte !== undefined || (!location && gap === undefined)) return;
     this.remember(editor);
     if (location) this.#settleUnlessPicking(await this.#showLocation(editor, location));
-    else if (moment.gap !== undefined)
-      this.#gapNote.show(editor, moment.gap, await this.#coveredRows(editor));
+    else if (gap !== undefined) this.#gapNote.show(editor, gap, await this.#coveredRows(editor));
   }
 
   async #lineUpAllLogs(editor: vscode.TextEditor, answer: Correlation): Promise<void> {
@@ -273,10 +302,11 @@ export class LineUp implements vscode.Disposable {
     this.#settleUnlessPicking(editor);
   }
 
-  /** Finds the moment in a rotated part of the same log, unless that part is in view already. */
-  #inOtherPart(answer: Correlation, { uri }: Moment): EditorLocation | undefined {
-    const moment = findMomentInOtherPart(answer, uri);
-    const location = moment?.record && locationOfHit(moment.uri, moment.record);
+  /** Finds the marked line in a rotated part of the same log, unless that part is in view already. */
+  #inOtherPart({ document }: vscode.TextEditor, answer: Correlation): EditorLocation | undefined {
+    const log = this.#logIn(document.uri);
+    const part = log && betterPartOf(log, answer);
+    const location = part?.marked && locationOfHit(part.uri, part.marked);
     return location && !this.editorOf(location.uri) ? location : undefined;
   }
 

@@ -1,16 +1,17 @@
-// Words the label of a marked line: whose log it is, how far the line is from the moment, and its clock.
+// Words the label of a marked line: whose log it is, whom it is about, how far the line is from the moment, and its clock.
 import { t } from '#translate';
 import {
   type Correlation,
   directionLines,
+  type IsInFile,
   type LogHits,
+  markReason,
   type PivotHit,
   visibleText,
   writerNames,
 } from '#protocol';
 import { clockErrorText } from '../labels.ts';
 import { distanceText } from '../pickLines.ts';
-import type { IsInFile } from './moment.ts';
 
 /** A line that the answer has a time for. */
 interface KnownLine {
@@ -20,16 +21,19 @@ interface KnownLine {
   readonly undated?: true;
 }
 
-/** Returns `server 8 · +0.3 s · clock 2.3 s fast` for a 0-based line of a log. What is unknown is left out. */
+/** Returns `server 8 · about server 9 · +0.3 s · clock 2.3 s fast` for a 0-based line of a log. What is unknown is left out. */
 export function markLabel(answer: Correlation, isInFile: IsInFile, line: number): string {
-  const { pivot, logs } = answer;
+  const { pivot, openLogs = [] } = answer;
+  const logs = [...openLogs, ...answer.logs];
   const known = knownLines(answer).find((other) => other.line === line && isInFile(other.uri));
   const isItsLog = ({ uri }: PivotHit | LogHits): boolean =>
     known ? uri === known.uri : uri !== undefined && isInFile(uri);
   const log = [pivot, ...logs].find(isItsLog);
   const isStart = log === pivot && line === pivot.line;
+  const marking = logs.find((other) => isItsLog(other) && other.marked?.line === line);
   const parts = [
     log && writerNames(answer)(log),
+    marking && markReason(marking, answer),
     isStart ? t('starting line') : known && offsetText(known, answer),
     log && clockText(log),
   ];
@@ -43,6 +47,7 @@ const knownLines = ({
   before,
   overlappingPauses = [],
   logs,
+  openLogs = [],
 }: Correlation): KnownLine[] => [
   ...keyLines,
   ...(incident?.lines ?? []),
@@ -50,8 +55,8 @@ const knownLines = ({
   ...directionLines(incident),
   ...[...(before?.rows ?? []), ...(before?.folded ?? [])].flatMap(({ lines }) => lines),
   ...overlappingPauses.map(({ uri, line, from }) => ({ uri, line, instant: from })),
-  ...logs.flatMap(({ uri, nearest, hits }) =>
-    (nearest ? [nearest, ...hits] : hits).map((hit) => ({ ...hit, uri })),
+  ...[...openLogs, ...logs].flatMap(({ uri, marked, nearest, hits }) =>
+    [marked, nearest, ...hits].flatMap((hit) => (hit ? { ...hit, uri } : [])),
   ),
 ];
 

@@ -3,6 +3,7 @@ import { causes } from './causes.mjs';
 import { clients } from './clients.mjs';
 import { commands, judgeRecurrence, judgeUnusual } from './commands.mjs';
 import { LONG_TIMEOUT_MS, SLACK_MS } from './facts.mjs';
+import { judgeMark } from './marks.mjs';
 import { judgeCountedLines, outages } from './outages.mjs';
 import { sessions } from './sessions.mjs';
 import { steps } from './steps.mjs';
@@ -18,6 +19,8 @@ import { judgeAllClear, judgeState, writes } from './writes.mjs';
 /** @type {Record<string, import('./facts.mjs').Judge>} */
 const JUDGES = { cause: causes, writes, outages, sessions, clients, before: commands, traffic, steps };
 export const KINDS = Object.keys(JUDGES);
+/** The kind that only Correlate has, and that is no part of a finding. */
+export const MARKS = 'marks';
 
 const TIME_FIELDS = ['from', 'to', 'instant', 'lostAt', 'fixedAt'];
 
@@ -80,6 +83,12 @@ export function judgeIncidents({ incidents, problems, recurrences = [], logLines
     ),
   ];
 }
+
+/**
+ * Judges the answer of Correlate from one end of a connection or session.
+ * @param {object} correlation @param {import('../pairs.mjs').Pair} pair @returns {Judgement[]}
+ */
+export const judgeOtherEnd = (correlation, pair) => ofKind(MARKS, judgeMark(correlation, pair));
 
 /**
  * Judges the answer of Correlate from the first warning after a fault.

@@ -1,8 +1,7 @@
 import type { CorrelateOptions, CorrelateParams, Correlation } from '../../protocol/correlation.ts';
 import type { FindingAtLine } from '../../protocol/incidents.ts';
 import { correlate } from '../correlate/correlate.ts';
-import { withWhatHappenedAround } from '../correlate/correlateInEnsemble.ts';
-import { rowsBefore } from '../correlate/rowsBefore.ts';
+import { finishCorrelation } from '../correlate/finishCorrelation.ts';
 import { correlationText } from './correlationText.ts';
 import { type ToolInput, numberArgument, stringArgument, parseAt } from './input.ts';
 import { type ToolContext, finishReading } from './toolContext.ts';
@@ -25,9 +24,5 @@ export async function finalCorrelation(
   const options: CorrelateOptions = { provisional: false, scope: 'workspace' };
   await finishReading(context);
   const correlation = await correlate(snapshot, { ...params, ...options }, [], control);
-  const answer = {
-    ...(await withWhatHappenedAround(correlation, snapshot, control)),
-    ...(finding && { incident: finding }),
-  };
-  return { ...answer, before: await rowsBefore(answer, snapshot, control) };
+  return finishCorrelation(correlation, snapshot, { ...control, before: true, finding });
 }

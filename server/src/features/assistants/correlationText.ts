@@ -152,7 +152,7 @@ function answerText(
     toAssistantRows([
       ...whatHappenedBlocks(answer, style),
       ...lineBlocks(layout, answer, style, hintAt('unusual')),
-      ...serverBlocks(layout, style, hintAt('merge')),
+      ...serverBlocks(layout, answer, style, hintAt('merge')),
       ...adviceBlocks(answer),
     ]).map(finish),
     (omitted) =>

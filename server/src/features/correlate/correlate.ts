@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import type { CorrelationScope, CorrelationStart } from '../../correlation/correlateLogs.ts';
-import { withMembers } from '../../correlation/members.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { resolveTime } from '../../correlation/resolveTime.ts';
 import { startAtLine } from '../../correlation/startAtLine.ts';
@@ -52,7 +51,7 @@ export async function correlate(
   const shouldReport = ({ uri }: UnreadFile): boolean =>
     !queriedOtherUris.has(uri) && (scope.scope.name !== 'open' || openUris.includes(uri));
   const unread = listUnreadFiles(snapshot).filter(shouldReport);
-  return { ...(await withMembers(answer, snapshot.ensembleIfBuilt)), unread };
+  return { ...answer, unread };
 }
 
 /** Finds the line or the time that a question starts from. Rejects with {@link CannotAnswer}. */

@@ -4,7 +4,7 @@ import {
   type CorrelationScope,
   type CorrelationStart,
 } from '../../correlation/correlateLogs.ts';
-import { withoutOtherEnsembles, withRolesFrom } from '../../correlation/members.ts';
+import { withMembers, withoutOtherEnsembles, withRolesFrom } from '../../correlation/members.ts';
 import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import { only } from '../../log/listsBy.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
@@ -14,6 +14,7 @@ import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { withOmissions } from '../incidents/omissions.ts';
 import { disruptionOfLine, withDisruption } from '../sessions/lineDisruption.ts';
+import type { UnmarkedCorrelation } from './marks.ts';
 import { withWhatHappened } from './whatHappened.ts';
 
 /**
@@ -34,7 +35,7 @@ export async function correlateInEnsemble(
   const answer = await correlateLogs(start, { ...ensembleScope, lookBack }, options, control);
   // The copies may have been found in the meantime.
   if (countCopies() > copies) return correlateInEnsemble(start, scope, options, control);
-  return withDisruption(answer, lookBack?.incident);
+  return withMembers(withDisruption(answer, lookBack?.incident), scope.snapshot.ensembleIfBuilt);
 }
 
 /** Whether the incidents around a pivot are cached, so that adding them needs no analysis. */
@@ -51,7 +52,7 @@ export async function withWhatHappenedAround(
   answer: Correlation,
   snapshot: Snapshot,
   { isKnown = false, ...control }: TaskControl & { readonly isKnown?: boolean } = {},
-): Promise<Correlation> {
+): Promise<UnmarkedCorrelation> {
   if (!isKnown) {
     await readServerLogs(snapshot);
     await snapshot.ensemble(control.signal);

@@ -6,6 +6,7 @@ import {
   type LogHits,
   withPrecisionOf,
 } from '../../protocol/correlation.ts';
+import { lineOfLog } from '../../protocol/marks.ts';
 import { type LogWriter, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
 import { formatDelta } from '../../protocol/spans.ts';
@@ -98,8 +99,14 @@ function correlationPage(
 }
 
 /** Formats a log's heading: `8 · 10.255.0.141 · leader · node8/zookeeper.log:12  0.6 s after`. */
-const logHeading = (log: LogHits, { nameOf }: OutputStyle): string =>
-  `${logTitle(log, nameOf(log.uri))}${log.nearest ? lineSuffix(log.nearest) : ''}  ${log.explanation}`;
+function logHeading(log: LogHits, { nameOf }: OutputStyle): string {
+  const line = lineOfLog(log);
+  const isNearest = !line || line.byteOffset === log.nearest?.byteOffset;
+  const distance = isNearest
+    ? log.explanation
+    : [formatDelta(line.deltaMs), log.remark, log.clockNote].filter(Boolean).join(t('; '));
+  return `${logTitle(log, nameOf(log.uri))}${line ? lineSuffix(line) : ''}  ${distance}`;
+}
 
 function correlationTitle({ pivot, window }: Correlation, { dateTime, nameOf }: OutputStyle): string {
   if (pivot.uri === undefined)

@@ -48,6 +48,18 @@ const MAX_LOSS_MS = 3_600_000;
 
 type IncidentOrBurst = DiagnosedIncident | ExpiredSessions;
 
+/** Diagnoses the trouble of the session that a pivot is about. Rejects with the signal's reason. */
+export async function disruptionAt(
+  pivot: PivotHit,
+  all: ClusterIncidents,
+  snapshot: Snapshot,
+  control: TaskControl,
+): Promise<DiagnosedDisruption | undefined> {
+  const episodes = episodesOfPivot(pivot, clientsOfPivot(pivot, all.cluster, snapshot));
+  const ofClient = await diagnoseEpisodes(episodes, pivot.instant, all, snapshot);
+  return ofClient ?? disruptionOfNamedSession(pivot, all, snapshot, control);
+}
+
 /**
  * Finds the occurrence of an incident or problem that a pivot belongs to: the one that cites its line, that of
  * its client, host, session or server, or else the nearest in time. Others that apply are added to its `alsoSeen`. Rejects with
@@ -55,6 +67,7 @@ type IncidentOrBurst = DiagnosedIncident | ExpiredSessions;
  */
 export async function findingAt(
   pivot: PivotHit,
+  disruption: DiagnosedDisruption | undefined,
   all: ClusterIncidents,
   snapshot: Snapshot,
   control: TaskControl,
@@ -91,8 +104,6 @@ export async function findingAt(
   const listed = await problemsAround(window, all, snapshot, control);
   const occurrences = await occurrencesAt(pivot, listed, cluster, control);
   const clients = clientsOfPivot(pivot, cluster, snapshot);
-  const ofClient = await diagnoseEpisodes(episodesOfPivot(pivot, clients), at, all, snapshot);
-  const disruption = ofClient ?? (await disruptionOfNamedSession(pivot, all, snapshot, control));
   const occasion = [...listed.disruptions.values()]
     .flat()
     .find((members) => disruption && members.some((member) => isSameDisruption(member, disruption)));

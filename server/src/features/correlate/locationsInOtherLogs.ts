@@ -6,21 +6,22 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 /**
  * Lists the lines of a correlation to jump to, most relevant first.
  *
- * These are the incident's cause, the highlights, and the nearest record of each log that has one in the
- * window. `isText` returns false for files that an editor cannot show as text.
+ * These are the other end, the incident's cause, the highlights, and the marked line of each log that has more than a
+ * distant record. `isText` returns false for files that an editor cannot show as text.
  */
 export function locationsInOtherLogs(
   { pivot, incident, highlights = [], logs }: Correlation,
   isText: (uri: string) => boolean,
 ): Location[] {
   const important = [incident?.cause.at, ...highlights].filter((location) => location !== undefined);
-  const nearest = logs
-    .filter(({ hits }) => hits.length > 0)
-    .map(({ uri, nearest: hit }) => ({ uri, line: hit?.line }));
+  const marks = logs
+    .filter(({ hits, marked }) => hits.length > 0 || marked?.rule !== 'nearest')
+    .flatMap(({ uri, marked }) => (marked ? { uri, line: marked.line, isOtherEnd: marked.isOtherEnd } : []));
+  const otherEnds = marks.filter(({ isOtherEnd }) => isOtherEnd);
   const hasLine = (location: { uri: string; line: number | undefined }): location is LineLocation =>
     location.line !== undefined;
   const locations = new Map(
-    [...important, ...nearest]
+    [...otherEnds, ...important, ...marks]
       .filter(hasLine)
       .filter(({ uri, line }) => isText(uri) && !(uri === pivot.uri && line === pivot.line))
       .map(({ uri, line }) => [`${fileOf(uri)}:${line}`, { uri: fileOf(uri), line }]),

@@ -13,7 +13,8 @@ import { hasOrdinarySize } from './folderSize.ts';
 
 const SESSION = /session(?: ?id)?[ :=(]{1,3}(0x[\da-f]{1,16})\b/i;
 
-const namedSession = ({ text }: PivotHit): bigint | undefined =>
+/** Returns the session id in a line. */
+export const namedSession = ({ text }: PivotHit): bigint | undefined =>
   parseSessionId(SESSION.exec(text)?.[1] ?? '');
 
 const isQuickToSearch = async (snapshot: Snapshot): Promise<boolean> =>

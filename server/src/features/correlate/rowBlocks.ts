@@ -5,10 +5,11 @@ import { type Correlation, isAboutPeriod, type LogHits } from '../../protocol/co
 import {
   type CorrelationLayout,
   type ListedLine,
-  type LogRow,
   moreLinesText,
   otherLogsText,
 } from '../../protocol/correlationLayout.ts';
+import { hasRelatedLine, type LogRow } from '../../protocol/logRows.ts';
+import { markReason } from '../../protocol/marks.ts';
 import { displayText, type MemberAt, roleLabel } from '../../protocol/member.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { truncated } from '../../protocol/truncated.ts';
@@ -75,14 +76,15 @@ export function lineBlocks(
   ]);
 }
 
-/** Lays out one row for each server and open log, and names the folded logs that could not be searched. */
+/** Lays out one row for each server and open log, the other end first, and names the folded logs that could not be searched. */
 export function serverBlocks(
-  { servers, logs, foldedLogs }: CorrelationLayout,
+  { otherEnds, servers, logs, foldedLogs }: CorrelationLayout,
+  answer: Correlation,
   style: RowStyle,
   hint: string,
   isExplained = false,
 ): OutputBlock[] {
-  const open = [...servers, ...logs].filter(
+  const open = [...new Set([...otherEnds, ...servers, ...logs])].filter(
     ({ isListed, log }) => !style.isTerminal || !isListed || log?.remark,
   );
   const rows = open.map((row) => {
@@ -95,6 +97,7 @@ export function serverBlocks(
       { time: line && !status ? formatDelta(line.deltaMs) : '' },
       line && !status && !isIncidental ? textCell(line, style) : markedReason(status ?? ''),
       notesCell(
+        !status && log && markReason(log, answer),
         log?.remark,
         !status && log?.clockNote,
         log?.zone.assumed && line && t('time zone {0} assumed', zoneLabel(log.zone.name)),
@@ -116,8 +119,8 @@ export function serverBlocks(
 }
 
 function isOrdinary({ line, log }: LogRow): boolean {
-  if (!line || log?.remark || ('title' in line && line.title)) return false;
-  const kind = ('kind' in line && line.kind) || '';
+  if (!line || log?.remark || (log && hasRelatedLine(log))) return false;
+  const { kind = '' } = line;
   return line.level === 'INFO' || whyHarmless({ kind, message: line.text, fields: {} }) !== undefined;
 }
 

@@ -9,8 +9,9 @@ import { countLogsBefore } from '../unusual/countLogs.ts';
 import type { UnusualEvent } from '../unusual/events.ts';
 import type { Focus } from '../unusual/focus.ts';
 import { isOrdinaryInfo, traitsOf } from '../unusual/messageTraits.ts';
+import { isEffectOfEarlier } from '../unusual/otherFindings.ts';
 import { hostsOf, isOnAnyHost, isOtherAction } from '../unusual/relatedness.ts';
-import { findUnusual } from '../unusual/unusual.ts';
+import { findUnusual, outagesIn } from '../unusual/unusual.ts';
 import { nearMoment } from '../unusual/worthListing.ts';
 import { hasOrdinarySize } from './folderSize.ts';
 import { hostChangesAround, AFTER_MS } from './hostChanges.ts';
@@ -31,9 +32,18 @@ const CHANGED = /\b(?:set|changed?)\b/i;
 export async function rowsBefore(
   { pivot, incident, keyLines = [] }: BeforeParams,
   snapshot: Snapshot,
-  control?: TaskControl,
+  control: TaskControl = {},
 ): Promise<Unusual> {
   const { uri, line, instant, resolutionMs = 1, text } = pivot;
+  const outages = incident ? await outagesIn(snapshot, control) : [];
+  /** Whether an event would only distract from the finding. */
+  const isOfOther = (event: UnusualEvent): boolean => {
+    if (!incident) return false;
+    const start = Math.min(incident.from, incident.listedAs?.began ?? Infinity);
+    return (
+      isEffectOfEarlier(event, start, outages) || (!!incident.precededBy && isOtherAction(event, incident))
+    );
+  };
   let open: UnusualEvent[] = [];
   const question = {
     at: { from: instant, to: instant + resolutionMs - 1, uri, line, text },
@@ -43,7 +53,7 @@ export async function rowsBefore(
     scope: 'near' as const,
     maxRows: MAX_ROWS,
     choose(events: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
-      const candidates = events.filter((event) => !incident?.precededBy || !isOtherAction(event, incident));
+      const candidates = events.filter((event) => !isOfOther(event));
       const hosts = incident && hostsOf([incident], snapshot);
       open = chooseOpen(candidates, focus.starts[0] ?? instant, hosts);
       return [...new Set([...open, ...nearMoment(events)])];

@@ -41,7 +41,7 @@ export function summaryBlocks(
           t('Pauses and freezes'),
           pauses.map((pause) => pauseRow(pause, pivot.zone.name)),
         )
-      : serverBlocks(layout, rowStyle, hint, isExplained)),
+      : serverBlocks(layout, answer, rowStyle, hint, isExplained)),
     ...adviceBlocks(answer),
     ...listSection(t('Clock skew'), clockRows(answer, format)),
     ...recordingScriptBlocks(incident ? [incident] : []),

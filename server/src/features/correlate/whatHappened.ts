@@ -22,10 +22,12 @@ import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
 import { type FoundProblems, prepareProblems } from '../incidents/problems.ts';
 import { withVerdicts } from '../verdict/verdict.ts';
 import { ensembleStateAt } from './ensembleState.ts';
-import { findingAt, INCIDENT_EFFECTS_MS } from './findingAt.ts';
+import { disruptionAt, findingAt, INCIDENT_EFFECTS_MS } from './findingAt.ts';
 import { pauseTitle } from './highlights.ts';
 import { chooseKeyLines } from './keyLines.ts';
+import type { UnmarkedCorrelation } from './marks.ts';
 import { nearestFinding } from './nearestFinding.ts';
+import { linesOfSession, otherEndOfConnection } from './otherEnds.ts';
 import { withRoutineMarked } from './routineHits.ts';
 
 /**
@@ -36,20 +38,21 @@ const LOOK_BACK_MS = 300_000;
 
 /**
  * Adds to a correlation the finding that its line belongs to, ZooKeeper's state, pauses and freezes, the key
- * lines and the final roles. Rejects with the signal's reason.
+ * lines, the other end and the final roles. Rejects with the signal's reason.
  */
 export async function withWhatHappened(
   answer: Correlation,
   incidents: ClusterIncidents,
   snapshot: Snapshot,
   control: TaskControl = {},
-): Promise<Correlation> {
+): Promise<UnmarkedCorrelation> {
   const { cluster } = incidents;
   const { pivot, window } = answer;
   const at = pivot.instant;
   const to = at + (pivot.resolutionMs ?? 0);
   const nearbyIncidents = await incidents.within({ from: at, to });
-  const found = await findingAt(pivot, incidents, snapshot, control);
+  const disruption = await disruptionAt(pivot, incidents, snapshot, control);
+  const found = await findingAt(pivot, disruption, incidents, snapshot, control);
   const [incident] = await withVerdicts(
     found ? [withOccurrenceLink(found, await prepareProblems(incidents, snapshot))] : [],
     nearbyIncidents,
@@ -82,8 +85,11 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
+  const otherEnd = await otherEndOfConnection(pivot, cluster, snapshot);
+  const ofSession = disruption ? await linesOfSession(pivot, disruption, cluster) : [];
   if (incident?.traffic) {
-    extended.incident = { ...incident, traffic: trafficNear(incident.traffic, at) };
+    const asked = [extended.pivot.member?.myid, otherEnd.learner].filter((myid) => myid !== undefined);
+    extended.incident = { ...incident, traffic: trafficNear(incident.traffic, at, asked) };
     if (window.notes)
       extended.window = { ...window, notes: window.notes.filter((note) => note !== window.tcpNote) };
   }
@@ -95,13 +101,14 @@ export async function withWhatHappened(
     { cluster, at, window: windowSpan, span, pauses: loggedPauses },
     control,
   );
-  const marked = await withRoutineMarked(extended.logs, incidents, snapshot);
+  const logs = await withRoutineMarked(extended.logs, incidents, snapshot);
   // With thousands of logs, sending the answer takes as long as building it.
   await yielder.yieldIfDue();
-  return withOmissions(
-    { ...extended, state, ...(nearest && { nearestFinding: nearest }), ...lines, logs: marked },
-    omissionNotes(nearbyIncidents, span),
-  );
+  const explained = { ...extended, state, ...(nearest && { nearestFinding: nearest }), ...lines, logs };
+  return {
+    ...withOmissions(explained, omissionNotes(nearbyIncidents, span)),
+    relatedLines: [...otherEnd.lines, ...ofSession],
+  };
 }
 
 /** Judges the silent connections again if a pause is proven, because only that shows a stopped process. */

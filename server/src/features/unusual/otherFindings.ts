@@ -15,6 +15,20 @@ const ONSET_MS = 120_000;
 
 export const onsetOf = ({ from, to }: Span): Span => ({ from, to: Math.min(to, from + ONSET_MS) });
 
+/** Whether an event is an effect of an incident that was over before other trouble began. */
+export function isEffectOfEarlier(
+  { members: [{ message, citations }] }: UnusualEvent,
+  start: number,
+  incidents: readonly Span[],
+): boolean {
+  const [{ at }] = citations;
+  const { isRun, reach } = traitsOf(message);
+  if (isRun || reach !== 'event' || at >= start - INCIDENT_TOLERANCE_MS) return false;
+  return incidents.some(
+    ({ from, to }) => to < start && from - SAME_EVENT_MS <= at && at <= to + INCIDENT_TOLERANCE_MS,
+  );
+}
+
 /** Builds the test for events that belong to the story of another finding. Rejects with the signal's reason. */
 export async function belongsToOtherFinding(
   own: Span,

@@ -157,7 +157,7 @@ const asSeenInPart = (found: LocatedObservation): LocatedObservation | [] =>
   found.kind === 'stopped' ? [] : { ...found, kind: found.kind === 'new' ? 'rare' : found.kind };
 
 /** Returns the times of all incidents, in order. */
-async function outagesIn(snapshot: Snapshot, { signal }: TaskControl): Promise<TroubleTime[]> {
+export async function outagesIn(snapshot: Snapshot, { signal }: TaskControl): Promise<TroubleTime[]> {
   const all = await mapConcurrently(await snapshot.ensembles(signal), 1, (part) =>
     findIncidents(part, { signal }),
   );
