@@ -3,9 +3,18 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, assertThroughout, eventually } from './eventually.mjs';
-import { packagedExtension } from './packagedExtension.mjs';
 import { readPanes, waitForPanes } from './panes.mjs';
 import { unpackCase } from './recordedCase.mjs';
+import {
+  closePick,
+  correlate,
+  focusPane,
+  openInColumn,
+  openInstalled,
+  waitForCursorsOnMarks,
+  waitForLabels,
+  waitUntilReadable,
+} from './sideBySide.mjs';
 
 export const name = 'After Correlate, Enter keeps the logs lined up, and each pane says whose log it is';
 
@@ -21,14 +30,7 @@ const CUT_OFF = /Servers 3 and 5 were cut off/;
 export default async (open) => {
   const parent = createLogFolder();
   try {
-    const extension = await packagedExtension();
-    const openLog = async (folder, openFile, line) => {
-      const workbench = await open({ extension, folder, openFile, line });
-      await workbench.page.setViewportSize({ width: 1366, height: 768 });
-      await eventually(workbench.incidentCounts, (text) => /\d incident/.test(text), 'the incidents');
-      await workbench.press('Control+b');
-      return workbench;
-    };
+    const openLog = (...place) => openInstalled(open, ...place);
     const workbench = await openLog(await unpackCase('five-hosts/rack-uplink', parent), LEADER, TIMEOUT_LINE);
     await openInColumn(workbench, SERVER_3);
     await openInColumn(workbench, SERVER_6);
@@ -42,59 +44,6 @@ export default async (open) => {
   }
 };
 
-async function focusPane(workbench, index) {
-  await workbench.press(`Control+${index + 1}`);
-  await eventually(
-    () => readPanes(workbench),
-    (panes) => panes[index]?.isActive,
-    `the focus in pane ${index}`,
-  );
-  await workbench.waitUntilStill();
-}
-
-/** Opens a file in a new last column, and returns to the first. */
-async function openInColumn(workbench, file, language = 'ZooKeeper Log') {
-  await focusPane(workbench, (await readPanes(workbench)).length);
-  await workbench.chooseFile(path.join(workbench.folder, file));
-  await workbench.waitForLanguageMode(language);
-  await eventually(
-    () => readPanes(workbench),
-    (panes) => panes.at(-1).lines.length > 0,
-    'the new pane',
-  );
-  await focusPane(workbench, 0);
-}
-
-async function correlate(workbench, finding = CUT_OFF) {
-  await workbench.press('Control+Alt+k');
-  await workbench.waitForFinding(finding);
-  await workbench.waitUntilStill();
-  return workbench.page.locator('.quick-input-title').innerText();
-}
-
-async function closePick(workbench, key) {
-  await workbench.press(key);
-  await workbench.page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
-}
-
-const waitForLabels = (workbench, patterns) =>
-  assertEventually(async () => {
-    const labels = (await readPanes(workbench)).map(({ label }) => label);
-    assert.equal(labels.length, patterns.length);
-    for (const [index, pattern] of patterns.entries()) assert.match(labels[index], pattern);
-  });
-
-const waitUntilReadable = ({ isReadable }, text, pane) =>
-  eventually(() => isReadable(text, pane), Boolean, `${text} in view in pane ${pane}`);
-
-/** Waits until each pane has one mark, with the cursor on it, and returns those lines. */
-const waitForCursorsOnMarks = (workbench) =>
-  assertEventually(async () => {
-    const panes = await readPanes(workbench);
-    for (const { marks, cursor } of panes) assert.deepEqual(marks, [cursor]);
-    return panes.map(({ cursor }) => cursor);
-  });
-
 async function checkEnter(workbench) {
   const { press } = workbench;
   const firstLabels = [
@@ -102,7 +51,7 @@ async function checkEnter(workbench) {
     /^server 3 · −1 ms$/,
     /^server 6 · .* · clock 1\.7 s fast$/,
   ];
-  await correlate(workbench);
+  await correlate(workbench, CUT_OFF);
   await waitForLabels(workbench, firstLabels);
   await waitUntilReadable(workbench, '13:06:41,963', 1);
   await workbench.screenshot('next-key-pick');
@@ -131,8 +80,12 @@ async function checkEnter(workbench) {
 
   // The second question is about the same moment, and Escape brings the first answer back.
   await focusPane(workbench, 1);
-  assert.match(await correlate(workbench), /^Around 13:06:41\.963/);
-  await waitForLabels(workbench, [/^server 12 · \+\d ms$/, /^server 3 · starting line$/, /^server 6/]);
+  assert.match(await correlate(workbench, CUT_OFF), /^Around 13:06:41\.963/);
+  await waitForLabels(workbench, [
+    /^server 12 · about server 3 · \+2 ms$/,
+    /^server 3 · starting line$/,
+    /^server 6/,
+  ]);
   await workbench.screenshot('next-key-second-question');
   await closePick(workbench, 'Escape');
   await waitForLabels(workbench, firstLabels);
@@ -153,7 +106,7 @@ async function checkEnter(workbench) {
 
 async function checkLines(workbench) {
   // A line of the starting log is shown in its own pane.
-  await correlate(workbench);
+  await correlate(workbench, CUT_OFF);
   await workbench.acceptMatch('zookeeper.log:237');
   await assertEventually(async () => assert.equal((await waitForCursorsOnMarks(workbench))[0], 237));
   await waitForPanes(workbench, 'isActive', [true, false, false]);
@@ -161,7 +114,7 @@ async function checkLines(workbench) {
   await waitForPanes(workbench, 'cursor', [TIMEOUT_LINE, 1, 1]);
 
   // Another log opens below, and Back closes that pane.
-  await correlate(workbench);
+  await correlate(workbench, CUT_OFF);
   await workbench.acceptMatch('server 5');
   await waitForPanes(workbench, 'isActive', [false, false, false, true]);
   await waitForLabels(workbench, [/^server 12/, /^server 3/, /^server 6/, /^server 5/]);
@@ -176,7 +129,7 @@ async function checkWordWrap(workbench) {
   await workbench.press('Alt+z');
   await waitUntilReadable(workbench, '2027-01-04T', 1);
   await focusPane(workbench, 0);
-  await correlate(workbench);
+  await correlate(workbench, CUT_OFF);
   await waitUntilReadable(workbench, '2027-01-04T13:06:41,963', 1);
   await waitUntilReadable(workbench, 'java.net.SocketTimeoutException', 1);
   await closePick(workbench, 'Enter');
@@ -184,7 +137,7 @@ async function checkWordWrap(workbench) {
   await waitForLabels(workbench, [/^server 12/, /^server 3/, /^server 6/]);
   await workbench.screenshot('next-key-word-wrap');
   await focusPane(workbench, 1);
-  assert.match(await correlate(workbench), /^Around 13:06:41\.963/);
+  assert.match(await correlate(workbench, CUT_OFF), /^Around 13:06:41\.963/);
   await closePick(workbench, 'Escape');
   await focusPane(workbench, 0);
   await workbench.runCommand('View: Close Editors in Other Groups');
@@ -193,14 +146,14 @@ async function checkWordWrap(workbench) {
 
 async function checkTcpmon(workbench) {
   await openInColumn(workbench, 'hci-33-23/var/lib/tcpmon/db/tcpmon-dataf-1', 'tcpmon Export');
-  await correlate(workbench);
+  await correlate(workbench, CUT_OFF);
   await waitUntilReadable(workbench, 'RetransTotal=', 1);
   await closePick(workbench, 'Enter');
   await waitForCursorsOnMarks(workbench);
   await waitForLabels(workbench, [/^server 12 · starting line$/, /^server 12 · −\d/]);
   await workbench.screenshot('next-key-tcpmon');
   await focusPane(workbench, 1);
-  assert.match(await correlate(workbench), /^Around (?:13|05):06:[34]/);
+  assert.match(await correlate(workbench, CUT_OFF), /^Around (?:13|05):06:[34]/);
   await closePick(workbench, 'Escape');
   await waitForPanes(workbench, 'isActive', [false, true]);
 }
@@ -222,7 +175,7 @@ async function checkRotated(workbench) {
   await workbench.screenshot('next-key-rotated');
   await focusPane(workbench, 1);
   assert.match(await correlate(workbench, /Server 6/), /^Around 13:16:3[89]/);
-  await waitForLabels(workbench, [/^server 12 · −/, /^server 6 · starting line/]);
+  await waitForLabels(workbench, [/^server 12 · about server 6 · −/, /^server 6 · starting line/]);
   await closePick(workbench, 'Escape');
 
   await workbench.press('Control+Alt+h');

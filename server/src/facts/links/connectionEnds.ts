@@ -6,6 +6,7 @@ import { CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
+import { pairsAcrossTimeZones } from './acrossTimeZones.ts';
 import { findDropouts } from './dropouts.ts';
 import { type LinkLine, readLinkLines } from './linkLines.ts';
 
@@ -45,14 +46,23 @@ export const connectionEndsOf = cachedAsync(async (cluster: Cluster): Promise<Co
     const [lost] = learnerLines;
     const onLeader = dropped && leaderEnd(leaderLines, myid, startsAt(dropped));
     const onLearner = lost && lost.kind !== 'connect-failed' ? learnerEnd(lost, startsAt(lost)) : undefined;
-    if (onLeader && onLearner) {
-      onLeader.coincident = onLearner;
-      onLearner.coincident = onLeader;
-    }
+    if (onLeader && onLearner) setCoincident({ onLeader, onLearner });
     ends.push(...[onLeader, onLearner].filter((end) => end !== undefined));
+  }
+  const mayBeShifted =
+    serverLogs.some(({ clock }) => clock.zone.assumed) && !ends.some((end) => end.coincident);
+  if (mayBeShifted) {
+    const onLeaders = ends.filter(({ side }) => side === 'leader');
+    const onLearners = ends.filter(({ side }) => side === 'learner');
+    for (const pair of pairsAcrossTimeZones(onLeaders, onLearners)) setCoincident(pair);
   }
   return [...ends, ...[...starts.values()].flatMap(endsWithoutLoss)];
 });
+
+function setCoincident({ onLeader, onLearner }: Record<'onLeader' | 'onLearner', ConnectionEnd>): void {
+  onLeader.coincident = onLearner;
+  onLearner.coincident = onLeader;
+}
 
 /**
  * Finds the other end of a connection. Complete logs identify it by when it was opened. Otherwise it is the one that
