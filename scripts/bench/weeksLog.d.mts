@@ -12,6 +12,8 @@ export interface WeeksOptions {
   readonly keepsLeader?: boolean;
   /** Lets many sessions expire at once, between two outages. */
   readonly hasMassExpiry?: boolean;
+  /** Makes a frozen follower the cause of that expiry. The sessions moved there an hour earlier. */
+  readonly hasFollowerStall?: boolean;
   /** The number of rotated files of each server. */
   readonly files?: number;
   /** Compresses all files but the newest. */

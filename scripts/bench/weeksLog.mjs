@@ -1,6 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { followerStallLines, massExpiryLines } from './massExpiry.mjs';
 import { outagesIn, roleLines, SERVERS, timestamper } from './outages.mjs';
 
 export const START = Date.UTC(2026, 5, 1);
@@ -33,26 +34,18 @@ function sessionLines(id, serial, isDebug) {
   ].filter(Boolean);
 }
 
-const EXPIRED_SESSIONS = 100;
-
-/** Returns the lines, in the form of `roleLines`, with which the leader expires many sessions an hour after an outage. */
-function massExpiryLines(id, { at, next }) {
-  return Array.from({ length: id === next ? EXPIRED_SESSIONS : 0 }, (_, index) => [
-    at + HOUR_MS + index,
-    `INFO  [SessionTracker:ZooKeeperServer@643] - Expiring session 0x${next}0000a4c${(0x1d00000 + index).toString(16)}, timeout of 30000ms exceeded`,
-  ]);
-}
-
 /** Writes the logs of five healthy, busy servers and returns their outages. weeksLog.d.mts explains the options. */
 export function writeWeeks(folder, options) {
   const { size, hours = 21 * 24, files = 10, outages: count = 10 } = options;
-  const { gzip, debugServer, clockError, keepsLeader, hasMassExpiry } = options;
+  const { gzip, debugServer, clockError, keepsLeader, hasMassExpiry, hasFollowerStall } = options;
   const outages = outagesIn(START, hours, (hours * HOUR_MS - HOUR_MS / 2) / count, keepsLeader);
   const perFile = Math.ceil(size / BYTES_PER_SESSION / files);
   for (const id of SERVERS) {
     const roles = roleLines(id, START, outages);
     if (hasMassExpiry) {
-      roles.push(...massExpiryLines(id, outages[outages.length >> 1]));
+      const outage = outages[outages.length >> 1];
+      roles.push(...massExpiryLines(id, outage));
+      if (hasFollowerStall) roles.push(...followerStallLines(id, outage));
       roles.sort(([a], [b]) => a - b);
     }
     const withTimestamp = timestamper(id);

@@ -9,8 +9,14 @@ import { sessionId } from './weeksLog.mjs';
 
 /** Times the terminal's questions about three weeks of logs, beside other programs that read the same files. */
 export async function weeks(run) {
-  const { folder, logs } = weeksFolder({ size: run.size, hasMassExpiry: true }, run.dir);
-  checkCount(run, folder, 11);
+  const options = { size: run.size, hasMassExpiry: true, hasFollowerStall: true };
+  const { folder, logs } = weeksFolder(options, run.dir);
+  if (
+    !checkCount(run, folder, 11).some(
+      ({ kind, cause }) => kind === 'sessions-expired' && cause.id === 'frozen/process',
+    )
+  )
+    throw new Error('log-lens did not find the freeze before the mass expiry');
   const at = `${join(folder, 'zk-2/zookeeper.log.5')}:500`;
   return [
     ...(await timeCommands(run, {
@@ -145,8 +151,10 @@ export function checkCount({ cli }, folder, outages) {
 async function timeCommands(run, argsByLabel, program) {
   const runs = await medianRuns(run, Object.values(argsByLabel), program);
   return Object.keys(argsByLabel).map((label, index) => {
-    const { seconds, peak, otherSeconds } = runs[index];
-    const note = otherSeconds ? `, ${(seconds / otherSeconds).toFixed(2)} × the other build` : '';
+    const { seconds, peak, cpu, otherSeconds, otherCpu } = runs[index];
+    const note = otherSeconds
+      ? `, ${(seconds / otherSeconds).toFixed(2)} × the other build, CPU ${(cpu / otherCpu).toFixed(2)} ×`
+      : '';
     return runFigure(label, seconds, peak, note);
   });
 }

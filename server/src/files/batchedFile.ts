@@ -47,7 +47,8 @@ export class BatchedFile {
     { signal }: TaskControl = {},
     options: PassOptions = {},
   ): Promise<PassResult<Name> | undefined> {
-    if (!this.#batch) return undefined;
+    // Parts are byte ranges of this file, and say nothing about its neighbours.
+    if (!this.#batch || options.parts) return undefined;
     const { files, runs } = this.#batch;
     let run = runs.get(name);
     if (!run || !covers(run.options, options)) {

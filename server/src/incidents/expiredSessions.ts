@@ -13,7 +13,7 @@ import { expiredIdsIn, type ExpiryBurst, expiryBursts, sessionIdOf } from '../fa
 import { findDisruptions } from '../facts/sessions/findDisruptions.ts';
 import { findLateHangUp } from '../facts/sessions/lateHangUps.ts';
 import { fsyncStallsOf } from '../facts/sessions/serverStalls.ts';
-import { type Interval, shift } from '../log/instant.ts';
+import { type Instant, type Interval, shift } from '../log/instant.ts';
 import { SAME_EVENT_MS } from '../log/tolerances.ts';
 import { MINUTE_MS } from '../protocol/units.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -63,9 +63,12 @@ export async function findExpiredSessions(
   }
   if (sampled.length === 0) return [];
   const ids = sampled.flatMap(({ sample }) => sample);
-  const needsWholeLives = await mapConcurrently(sampled, 1, ({ burst }) => mayBeLearnerStall(burst, cluster));
-  const spans = needsWholeLives.includes(true) ? undefined : sampled.map(({ burst }) => timeOf(burst));
-  const catalogue = await snapshot.sessions.about(ids, {}, spans);
+  const bursts = sampled.map(({ burst }) => burst);
+  const catalogue = await snapshot.sessions.about(
+    ids,
+    {},
+    { spans: bursts.map(timeOf), connectionsUntil: await findLastLearnerStall(bursts, cluster) },
+  );
   return mapConcurrently(sampled, 1, async ({ burst, sample }) => {
     const expiries = await mapConcurrently(sample, 1, (id) => findExpiries(id, catalogue, cluster));
     return { ...burst, ...(await diagnoseBurst(burst, expiries.flat(), cluster)) };
@@ -79,9 +82,19 @@ const timeOf = ({ from, to, first }: ExpiryBurst): Interval => ({
 });
 
 /**
- * Whether a server other than the leader may have stalled before a burst. It then matters which server had each
+ * Finds the time of the last burst that a learner's stall may explain. It then matters which server had each
  * session, and a session may have moved there long before.
  */
+async function findLastLearnerStall(
+  bursts: readonly ExpiryBurst[],
+  cluster: Cluster,
+): Promise<Instant | undefined> {
+  for (const burst of bursts.toSorted((a, b) => b.from - a.from))
+    if (await mayBeLearnerStall(burst, cluster)) return burst.from;
+  return undefined;
+}
+
+/** Whether a server other than the leader may have stalled before a burst. */
 async function mayBeLearnerStall(burst: ExpiryBurst, cluster: Cluster): Promise<boolean> {
   const { from, to, first, server: leader } = burst;
   const silence = { from: shift(from, -(first.ms ?? 0) - LAST_HEARD_SLACK_MS), to };

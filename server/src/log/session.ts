@@ -53,16 +53,19 @@ export interface SessionsOnLine {
   readonly mark?: TenureMark;
 }
 
+/** An ASCII text to search a large log for. */
+export interface SessionText {
+  readonly text: string;
+  /** Checks the bytes around a match to rule out unrelated lines. It must not allocate. */
+  readonly isWanted?: (bytes: Uint8Array, at: number) => boolean;
+}
+
 /** Reads sessions from the lines of a log. */
 export interface SessionReader {
-  /**
-   * ASCII texts to search a large log for. Each line about sessions contains one. The optional `isWanted`
-   * checks the bytes around a match to rule out unrelated lines, and must not allocate.
-   */
-  readonly texts: readonly {
-    readonly text: string;
-    readonly isWanted?: (bytes: Uint8Array, at: number) => boolean;
-  }[];
+  /** Each line about sessions contains one of these. */
+  readonly texts: readonly SessionText[];
+  /** Each line on which a server accepts or refuses a session's client contains one. They are much rarer. */
+  readonly connectionTexts?: readonly SessionText[] | undefined;
   parseLine(line: string): SessionsOnLine | undefined;
   /** True for a transaction log, in which every line names a session. */
   readonly isTransactionLog?: true;

@@ -5,7 +5,7 @@ import type { Pass } from './pass.ts';
 import { scanLog } from './scanLog.ts';
 import { serverFacts } from './serverFacts.ts';
 import { serverMessages } from './serverMessages.ts';
-import { sessions } from './sessions.ts';
+import { sessions, sessionsInParts } from './sessions.ts';
 import { templateTable } from './templateTable.ts';
 
 const registered = {
@@ -18,6 +18,7 @@ const registered = {
   serverFacts,
   serverMessages,
   sessions,
+  sessionsInParts,
   templateTable,
 };
 

@@ -58,6 +58,7 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     ...(sessions && {
       sessions: {
         texts: sessions.texts.map((search) => ({ ...search, text: withoutSeparator(search.text) })),
+        connectionTexts: sessions.connectionTexts,
         parseLine(line) {
           const text = unwrap?.(line).text ?? '';
           return sessions.parseLine(DEFAULT_HEADER.test(text) ? text : normalise(line).text);

@@ -1,15 +1,12 @@
 import { t } from '#translate';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { alreadyRead, readOnce, runPass } from '../../files/passResults.ts';
-import { boundToStamp, type Clock } from '../../log/clock.ts';
-import type { Interval } from '../../log/instant.ts';
-import type { LogPart } from '../../passes/pass.ts';
 import { type SessionTable, sessionTable } from '../../passes/sessionTable.ts';
-import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { mapConcurrently, waitUpTo } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
 import { MAX_FULL_READ_BYTES } from '../nodes/roster.ts';
+import { partsToSearch, type SearchedTimes } from './partsToSearch.ts';
 import { SessionCatalogue } from './sessionCatalogue.ts';
 
 /**
@@ -64,13 +61,13 @@ export class SessionReadings {
 
   /**
    * Returns a catalogue that is complete for some sessions, from logs of any size. That is many times faster than
-   * reading all sessions. With `spans`, it may lack what large logs say about other times. Rejects with the signal's
+   * reading all sessions. With `times`, it may lack what large logs say about other times. Rejects with the signal's
    * reason.
    */
   async about(
     id: bigint | readonly bigint[],
     control: TaskControl = {},
-    spans?: readonly Interval[],
+    times?: SearchedTimes,
   ): Promise<SessionCatalogue> {
     const ensemble = (this.#ensemble = await this.#getEnsemble(control.signal));
     const last = this.#lastLookup;
@@ -79,14 +76,15 @@ export class SessionReadings {
     const isSearched = (log: LogFile): boolean => !!log.dialect.catalogue && !alreadyRead(log, 'sessions');
     if (!logs.some(isSearched)) return this.all({ ...control, readAll: true });
     const skipped: SessionCatalogue['skipped'][number][] = [];
-    const isPartial = spans !== undefined && logs.reduce((sum, { size }) => sum + size, 0) > MAX_WHOLE_BYTES;
+    const isPartial = times !== undefined && logs.reduce((sum, { size }) => sum + size, 0) > MAX_WHOLE_BYTES;
     const searching = mapConcurrently(logs, CONCURRENCY, async (log): Promise<[LogFile, SessionTable][]> => {
       try {
         const clock = ensemble.clocks.get(log.uri);
-        const parts = isPartial && clock && isSearched(log) ? await partsIn(spans, log, clock) : undefined;
+        const parts =
+          isPartial && clock && isSearched(log) ? await partsToSearch(times, log, clock) : undefined;
         if (parts?.length === 0) return [];
         const columns = isSearched(log)
-          ? await runPass(log, 'sessions', control, { session: id, parts })
+          ? await runPass(log, parts ? 'sessionsInParts' : 'sessions', control, { session: id, parts })
           : await readOnce(log, 'sessions', control);
         return [[log, sessionTable(columns)]];
       } catch (error) {
@@ -220,26 +218,6 @@ export class SessionReadings {
     this.#cached = { ensemble, finishedCount, isComplete: read.length === logs.length, catalogue };
     return catalogue;
   }
-}
-
-/** Finds the runs of blocks that have records in some spans. */
-async function partsIn(spans: readonly Interval[], log: LogFile, clock: Clock): Promise<LogPart[]> {
-  const timeIndex = await log.timeIndex();
-  const { offsets, lines } = timeIndex;
-  const blocks = new Set(
-    spans.flatMap((span) => {
-      const from = boundToStamp(clock, span.from);
-      const to = boundToStamp(clock, span.to);
-      return blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
-    }),
-  );
-  const firstBlocks = [...blocks].filter((block) => !blocks.has(block - 1)).sort((a, b) => a - b);
-  return firstBlocks.map((first) => {
-    let end = first;
-    while (blocks.has(end)) end++;
-    const offset = offsets[first] ?? 0;
-    return { offset, size: (offsets[end] ?? offset) - offset, firstLine: lines[first] ?? 0 };
-  });
 }
 
 /** Whether a log may name sessions. */
