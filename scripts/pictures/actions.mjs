@@ -46,7 +46,7 @@ export async function captureActions(targetFolder, editor) {
     await workbench.pickItems();
     // Moves the mouse off the quick pick, whose tooltip would cover the first rows.
     await page.mouse.move(24, 500);
-    await eventually(() => workbench.isReadable('15747.018ms', 1), Boolean, 'the preview');
+    await eventually(() => workbench.isReadable('Exception when following', 1), Boolean, 'the preview');
     await save('correlate');
     await workbench.press('Escape');
     await eventually(workbench.editorGroups, (groups) => groups.length === 1, 'the preview to close');

@@ -24,6 +24,7 @@ export default async (open) => {
     await workbench.waitForFinding(/Server 1 .*fsync/);
     await assertEventually(async () => assertSections(await workbench.pickItems()));
     await workbench.screenshot('pick-sections');
+    await workbench.selectPickItem(/Server 1 .*fsync/);
     await workbench.press('Enter');
     await eventually(
       workbench.cursorPosition,
@@ -41,7 +42,7 @@ export default async (open) => {
 /** @param {import('./quickInput.mjs').PickItem[]} rows */
 function assertSections(rows) {
   const headings = rows.map(({ separator }) => separator);
-  assert.deepEqual(headings.filter(Boolean), ['in time order', 'at this moment']);
+  assert.deepEqual(headings.filter(Boolean), ['other end', 'in time order', 'at this moment']);
   const keyLines = rows
     .slice(headings.indexOf('in time order'), headings.indexOf('at this moment'))
     .filter(({ label }) => !label.includes('more line'));

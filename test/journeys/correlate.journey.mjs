@@ -22,18 +22,18 @@ export default async (open) => {
   await workbench.waitForFinding(/Server 8 paused for 12\.9 s \(Full GC\)/);
   await eventually(
     workbench.visibleEditors,
-    (editors) => editors.length === 2 && editors.some(({ name }) => name === 'gc.log.0.current'),
-    'the preview of the GC log',
+    (editors) => editors.length === 2 && editors.every(({ name }) => name === 'zookeeper.log'),
+    'the preview of the other end',
   );
+  await eventually(() => workbench.isReadable('Exception when following', 1), Boolean, "the follower's line");
   await workbench.waitUntilStill();
   await workbench.screenshot('pick');
-  await workbench.selectPickItem(/Exception when following/);
+  await workbench.selectPickItem(/Full GC/);
   await eventually(
     workbench.visibleEditors,
-    (editors) => editors.every(({ name }) => name === 'zookeeper.log'),
+    (editors) => editors.some(({ name }) => name === 'gc.log.0.current'),
     'the preview of the row below',
   );
-  await workbench.selectPickItem(/Full GC/);
   await workbench.press('Enter');
   await eventually(workbench.activeTab, (tab) => tab?.name === 'gc.log.0.current', 'the landing');
   await eventually(

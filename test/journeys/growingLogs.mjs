@@ -72,6 +72,7 @@ export async function replayInAllViews(open, folder, hasWorkspace) {
   await workbench.openFile(log, 286);
   await workbench.press('Control+Alt+k');
   await workbench.waitForFinding(/Full GC/);
+  await workbench.selectPickItem(/Full GC/);
   await workbench.press('Enter');
   await eventually(workbench.activeTab, (tab) => tab?.name.endsWith('gc.log'), 'the focus in the GC log');
   await assertEventually(async () => assert.match(await cursorText(), /Pause Full/));

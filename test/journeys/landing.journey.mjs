@@ -44,6 +44,8 @@ async function checkJumpBelow(open, folder) {
   };
 
   await workbench.press('Control+Alt+k');
+  await waitUntilReadable('Exception when following the leader');
+  await workbench.selectPickItem(/Full GC/);
   await waitUntilReadable('Pause Full (Allocation Failure) 8167M->7799M(8176M) 15747.018ms');
   // Lines are compact even in the first preview: the timestamp is visible, and the uptime is not.
   await waitUntilReadable('17:49:53.335');
@@ -114,7 +116,7 @@ async function checkJumpBelow(open, folder) {
   );
 }
 
-/** Checks that the quiet servers share a row, that typing finds each, and that Next visits each before any second log. */
+/** Checks that the quiet servers share a row, that typing finds each, and that Next visits the other end and then each. */
 async function checkServers(workbench) {
   const { page, press } = workbench;
   const breadcrumbs = page.locator('.editor-group-container.active .monaco-breadcrumb-item');
@@ -125,7 +127,7 @@ async function checkServers(workbench) {
       `the log of server ${myid}`,
     );
   for (const [typed, myid, next] of [
-    ['server 2', 2, [3, 4, 1]],
+    ['server 2', 2, [4, 3, 1]],
     ['zk-4', 4, [1]],
   ]) {
     // The key needs the focus, which follows the active group.
@@ -134,10 +136,10 @@ async function checkServers(workbench) {
     await press('Control+Alt+k');
     await assertEventually(async () => {
       const labels = (await workbench.pickItems()).slice(0, 12).map(({ label }) => label.trim());
-      // The Full GC follows the verdict. The unusual row came with the finding, so it has its place in time.
-      assert.match(labels.slice(2, 6).join(), /^−9\.2 s.*,−1\.0 s.*,\+6\.5 s/);
+      // The other end follows the verdict. The unusual row came with the finding, so it has its place in time.
+      assert.match(labels.slice(2, 6).join(), /^server 4.*,−9\.2 s.*,−1\.0 s/);
       assert.ok(!labels.some((label) => label.includes('→')), labels.join());
-      assert.ok(labels.includes('server 1, server 2, server 3, server 4'), labels.join());
+      assert.ok(labels.includes('server 1, server 2, server 3'), labels.join());
     });
     await page.keyboard.type(typed);
     await press('Enter');

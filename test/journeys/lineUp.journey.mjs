@@ -171,7 +171,7 @@ async function checkTabs(workbench, leaderLine) {
   await workbench.goToLine(leaderLine);
 
   await correlate(workbench);
-  await waitUntilReadable(workbench, '12.8713889 secs', 1);
+  await waitUntilReadable(workbench, FOLLOWER_LINE, 1);
   await workbench.press('Escape');
   await eventually(workbench.editorGroups, (groups) => groups.length === 1, 'the preview to close');
   await showTab(1, FOLLOWER);
@@ -179,6 +179,7 @@ async function checkTabs(workbench, leaderLine) {
   await showTab(0, LEADER);
 
   await correlate(workbench);
+  await workbench.selectPickItem(/Full GC \(Allocation Failure\)/);
   await waitUntilReadable(workbench, '12.8713889 secs', 1);
   await workbench.press('Enter');
   await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
@@ -222,7 +223,7 @@ async function checkStacked(workbench, leaderLine) {
   await workbench.press('Enter');
   await waitForPanes(workbench, 'cursor', [event('first.exception').line, leaderLine]);
   await assertEventually(async () =>
-    assert.match((await workbench.textsBeforeLines(0)).join(), /server 8 · \+2\.9 s/),
+    assert.match((await workbench.textsBeforeLines(0)).join(), /server 8 · about server 9 · \+2\.9 s/),
   );
   await workbench.screenshot('line-up-stacked');
   await workbench.press('Control+Alt+h');
@@ -255,7 +256,7 @@ async function checkSliceAndClient(workbench) {
   await waitUntilReadable(workbench, '17:49:4', 2);
   await assertEventually(async () => {
     const [own, capture] = await readPanes(workbench);
-    assert.deepEqual([own.label, capture.label], ['server 5 · starting line', 'server 4 · +3 ms']);
+    assert.deepEqual([own.label, capture.label], ['server 5 · starting line', 'server 4 · −28 ms']);
   });
   await workbench.screenshot('line-up-slice-and-client');
   await workbench.press('Escape');

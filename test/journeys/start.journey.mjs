@@ -27,7 +27,10 @@ export default async () => {
     await screenshotOnRequest(page, 'start-answer');
 
     await page.keyboard.press('Enter');
-    await page.locator('.editor-group-container.active .tab.active', { hasText: 'gc.log' }).waitFor();
+    await page
+      .locator('.editor-group-container.active .monaco-breadcrumb-item', { hasText: 'zk-4' })
+      .first()
+      .waitFor();
 
     // The browser restores the editors last open on this port, but a restart must still show the timeout.
     const { port } = new URL(server.address);
@@ -110,8 +113,8 @@ async function checkCauseShown(page) {
   );
   await eventually(
     visibleEditors,
-    (editors) => editors.length === 2 && editors[1].name === 'gc.log',
-    'the garbage collection below the line',
+    (editors) => editors.length === 2 && editors[1].path.endsWith('zk-4/zookeeper.log'),
+    'the other end below the line',
   );
 }
 

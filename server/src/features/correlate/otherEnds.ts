@@ -173,9 +173,11 @@ export async function linesOfSession(
   const isAtEnd = end !== undefined && pivot.instant >= end.at;
   const expiry = isAtEnd ? failures.filter(({ kind }) => kind === 'expired') : [];
   const onClient = [...expiry, ...nearestFirst(failures, pivot.instant)].slice(0, 1);
-  const isClientLine = events.some((event) => isInPivot(event, pivot));
-  const isAboutSession = isClientLine || (id !== undefined && namedSession(pivot) === id);
-  const isOnServer = !isClientLine && cluster.coverage.of(pivot.uri ?? '') !== 'none';
+  const clientLine = events.find((event) => isInPivot(event, pivot));
+  // From the application's own line, the user asks for the cause.
+  const isLibraryLine = clientLine?.library !== undefined && !clientLine.state;
+  const isAboutSession = isLibraryLine || (id !== undefined && namedSession(pivot) === id);
+  const isOnServer = !clientLine && cluster.coverage.of(pivot.uri ?? '') !== 'none';
   return (isOnServer ? [...onClient, ...onServers] : [...onServers, ...onClient])
     .filter(({ uri }) => uri !== pivot.uri)
     .map(({ uri, line }, index) => ({
