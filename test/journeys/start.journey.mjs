@@ -104,7 +104,6 @@ async function checkAtReadTimeout(page) {
 }
 
 async function checkCauseShown(page) {
-  const { visibleEditors } = editorArea(page, quickInput(page));
   await eventually(
     () => page.locator('.quick-input-widget:visible .monaco-list-row').allInnerTexts(),
     (rows) => rows.slice(0, 2).join().includes('Server 4 paused for 15.7 s (Full GC)'),
@@ -112,8 +111,8 @@ async function checkCauseShown(page) {
     windowLimitMs,
   );
   await eventually(
-    visibleEditors,
-    (editors) => editors.length === 2 && editors[1].path.endsWith('zk-4/zookeeper.log'),
+    () => page.locator('.editor-group-container .monaco-breadcrumbs').allInnerTexts(),
+    (paths) => paths.length === 2 && /zk-4\s+zookeeper\.log/.test(paths[1]),
     'the other end below the line',
   );
 }
