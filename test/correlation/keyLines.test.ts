@@ -57,7 +57,9 @@ describe('the key lines (the most important lines) around a read timeout', () =>
       '+6.5 s  server 4  zookeeper.log:281',
       '+6.6 s  server 4  zookeeper.log:298',
     ]);
-    assert.deepEqual(layOutCorrelation(answer).otherEnds.map(logText), ['server 4  +6.5 s  zookeeper.log:216']);
+    assert.deepEqual(layOutCorrelation(answer).otherEnds.map(logText), [
+      'server 4  +6.5 s  zookeeper.log:216',
+    ]);
     const [gc, , exception] = (answer.keyLines ?? []).map(shortMessage);
     assert.match(gc ?? '', /^Full GC \(Allocation Failure\) 15\.747 s/);
     assert.equal(exception, 'Exception when following the leader · SocketException: Broken pipe');
@@ -97,7 +99,7 @@ describe('the key lines (the most important lines) around a read timeout', () =>
       .split('\n\n')
       .slice(2)
       .map((section) => section.match(/\S+:\d+(?=\)$)/gm) ?? []);
-    assert.deepEqual(inTimeOrder.toSpliced(2, 0, atThisMoment[0] ?? ''), locations);
+    assert.deepEqual(inTimeOrder.toSpliced(2, 0, ...atThisMoment.slice(0, 1)), locations);
     const copied = formatEvidence(answer, 'markdown', nameOf).match(/(?<=`)\S+:\d+(?=` \| `)/gm);
     assert.deepEqual(
       copied?.filter((location) => locations.includes(location)),

@@ -83,7 +83,9 @@ describe('an open log that the list leaves out', () => {
   it('says that it belongs to another ensemble', async () => {
     const config = (net: number): string =>
       [1, 2, 3].map((myid) => `server.${myid}=10.0.${net}.${myid}:2888:3888\n`).join('');
-    const test = Object.entries(ensemble()).map(([name, text]) => [name, text.replaceAll(',200', ',250')]);
+    const test = Object.entries(ensemble()).map(
+      ([name, text]) => [name, text.replaceAll(',200', ',250')] as const,
+    );
     const files = {
       ...inFolder('prod', { ...TWO_DROPPED, 'zk-1/zoo.cfg': config(0) }),
       ...inFolder('test', { ...Object.fromEntries(test), 'zk-1/zoo.cfg': config(1) }),

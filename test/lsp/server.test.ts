@@ -271,6 +271,7 @@ describe('logLens.correlate', () => {
       landing: 'after',
       explanation: '21 ms after, the first entry in this log',
       nearest: hit,
+      marked: { ...hit, rule: 'warning' },
       hits: [hit],
       more: 0,
     });

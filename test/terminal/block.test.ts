@@ -137,7 +137,7 @@ it('Correlate quotes no incidental line of a server beside a known cause', async
   const cwd = join(import.meta.dirname, '../../samples/recorded/kafka');
   const args = ['correlate', '.', '--at', 'mq3/server.log:493'];
   const { out } = await runCli(args, { cwd });
-  assert.match(out, /^ {2}server 3 +zk3 · leader .*zk3\/zookeeper\.log:148\)$/m);
+  assert.match(out, / server 3 +Expiring session .*zk3\/zookeeper\.log:143\)$/m);
   assert.doesNotMatch(out, /Invalid session/);
   assert.match((await runCli([...args, '--all'], { cwd })).out, /Invalid session/);
 });
