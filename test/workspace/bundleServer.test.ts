@@ -12,6 +12,7 @@ import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { commands } from '../../server/src/protocol/index.ts';
 import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
+import { tarball } from '../support/tarball.ts';
 
 const LOG = zookeeperLines(0, 100);
 const LOG_PATH = 'var/log/zookeeper/zookeeper.log';
@@ -48,6 +49,34 @@ describe('an archive opened in an editor', () => {
         .join('');
       folder.write('shop.tar.gz', await tarGz({ 'shop-1/app.log': log, 'shop-1/readme.txt': 'Our shop' }));
       assert.equal((await ask<OpenedBundle>(bundleRequests.open, folder.uri('shop.tar.gz'))).logs, 1);
+    }));
+
+  it("is recognised as one of collect's by its layout, whatever its name", () =>
+    withBundle(async ({ folder, ask }) => {
+      const isCollected = async (bytes: Uint8Array): Promise<boolean> => {
+        folder.write('a.tar.gz', bytes);
+        return ask(bundleRequests.isCollected, folder.uri('a.tar.gz'));
+      };
+      const packed = async (...names: string[]): Promise<Buffer> => {
+        const files = names.map((name, index) => [name, Buffer.from(zookeeperLines(0, 20 * index))] as const);
+        return gzipSync(await tarball(Object.fromEntries(files), false));
+      };
+      const logs = Array.from({ length: 40 }, (_, index) => `db1/var/log/${index}.log`);
+      const collected = await packed(...logs, 'db1/collected.txt');
+      assert.equal(await isCollected(collected), true);
+      assert.equal(await isCollected(collected.subarray(0, collected.length / 2)), false);
+      assert.equal(await isCollected(await packed(...logs)), false);
+      assert.equal(await isCollected(await packed('src/main.c', 'db1/collected.txt')), false);
+      assert.equal(await isCollected(Buffer.from('Not found')), false);
+      assert.equal(await ask(bundleRequests.isCollected, folder.uri('absent.tar.gz')), false);
+    }));
+
+  it('names the current file of its server log', () =>
+    withBundle(async ({ folder, ask }) => {
+      const files = { 'a/zk.out': LOG, 'a/zookeeper.log.1': LOG, 'a/zookeeper.log': zookeeperLines(100, 9) };
+      folder.write('a.tar.gz', await tarGz(files));
+      const { serverLog } = await ask<OpenedBundle>(bundleRequests.open, folder.uri('a.tar.gz'));
+      assert.equal(serverLog, folder.entryUri('a.tar.gz', 'a/zookeeper.log'));
     }));
 
   it('lists its contents folder by folder', () =>

@@ -77,9 +77,10 @@ export class BundleView implements vscode.Disposable {
    * Opens an archive, shows its contents and adds its logs to the workspace. Does nothing if the user
    * cancels.
    */
-  async open(file: vscode.Uri): Promise<void> {
+  async open(file: vscode.Uri): Promise<OpenedBundle | undefined> {
     const opened = await this.#load(file.toString());
     if (opened) await this.#reveal(opened);
+    return opened;
   }
 
   /**

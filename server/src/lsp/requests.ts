@@ -1,7 +1,14 @@
 import { type CodeActionParams } from 'vscode-languageserver/node';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { codeActions } from '../features/document/codeActions.ts';
-import { closeBundle, listBundle, openBundle, readBundle, statBundle } from '../features/logs/bundle.ts';
+import {
+  closeBundle,
+  isCollectedBundle,
+  listBundle,
+  openBundle,
+  readBundle,
+  statBundle,
+} from '../features/logs/bundle.ts';
 import { hasClientText } from '../files/clientText.ts';
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
@@ -185,6 +192,10 @@ export const requests: Readonly<Record<string, Request>> = {
 
   [bundleRequests.open]: request(({ editor }, params: BundleParams, signal) =>
     openBundle(editor.workspace, params, { signal }),
+  ),
+  [bundleRequests.isCollected]: request(
+    (_, params: BundleParams, signal) => isCollectedBundle(params, signal),
+    false,
   ),
   [bundleRequests.close]: request(({ editor }, params: BundleParams) =>
     closeBundle(editor.workspace, params),

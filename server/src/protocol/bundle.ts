@@ -5,6 +5,8 @@
 export const bundleRequests = {
   /** Opens an archive, and includes its logs in later answers. */
   open: 'logLens/bundle/open',
+  /** Says whether `log-lens collect` wrote an archive, without opening it. */
+  isCollected: 'logLens/bundle/isCollected',
   /** Excludes its logs again. */
   close: 'logLens/bundle/close',
   /** Lists a folder in an archive. */
@@ -28,6 +30,8 @@ export interface OpenedBundle {
   files: number;
   /** How many of those files are recognised logs. */
   logs: number;
+  /** URI of the current file of a server's log, if it has any. */
+  serverLog?: string;
   /** Sentences that say what was skipped, and why. */
   notes: string[];
 }

@@ -1,7 +1,9 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { findLogsInArchives } from '../../files/archives/bundleDiscovery.ts';
-import { readingProblem, withoutReplaced } from '../../files/logFile.ts';
+import { isCollectedArchive } from '../../files/archives/collectedArchive.ts';
+import { localPath } from '../../files/fileUris.ts';
+import { type LogFile, readingProblem, withoutReplaced } from '../../files/logFile.ts';
 import type {
   BundleBytes,
   BundleEntry,
@@ -16,7 +18,9 @@ import {
   type BundleLocation,
   bundleUri,
 } from '../../protocol/documentUris.ts';
+import { withFile } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 
 /** The maximum number of bytes in one response. */
@@ -42,17 +46,34 @@ export async function openBundle(
     control.signal?.throwIfAborted();
     workspace.openBundles = [...workspace.openBundles.filter((open) => open !== file), file];
     const note = (uri: string, words: string): string => t('{0}: {1}.', workspace.shownPath(uri), words);
+    const serverLog = currentServerLog(logs);
     return {
       uri: bundleUri({ file, inside: [''] }),
       name: workspace.shownPath(file),
       files: files.size,
       logs: withoutReplaced(logs).length + otherLogs.length,
+      ...(serverLog && { serverLog: serverLog.uri }),
       notes: [
         ...inside.notes.map(({ uri, reason }) => note(uri, reason)),
         ...inside.unusable.map(({ uri, reason }) => note(uri, reason)),
       ],
     };
   });
+}
+
+/** Chooses the server log to show first. A rotated file has a longer name, and `.out` may have only the start. */
+function currentServerLog(logs: readonly LogFile[]): LogFile | undefined {
+  const isConsoleOutput = (log: LogFile): number => Number(nameOf(log).includes('.out'));
+  return withoutReplaced(logs)
+    .filter(({ dialect }) => dialect.catalogue)
+    .sort((a, b) => isConsoleOutput(a) - isConsoleOutput(b) || nameOf(a).length - nameOf(b).length)[0];
+}
+
+/** Whether `log-lens collect` wrote an archive on disk. False if it cannot be read. */
+export async function isCollectedBundle({ uri }: BundleParams, signal?: AbortSignal): Promise<boolean> {
+  const path = localPath(uri);
+  if (path === undefined) return false;
+  return withFile(path, (source) => isCollectedArchive(source, signal)).catch(() => false);
 }
 
 /** Closes an archive and removes its logs from the workspace. */
