@@ -3,6 +3,7 @@ import { it } from 'node:test';
 import { children } from '../../client/src/views/incidents/branches.ts';
 import { headingText } from '../../client/src/views/incidents/labels.ts';
 import { causeMarksOf, underlineRange } from '../../client/src/views/incidents/marks.ts';
+import type { IncidentLine } from '../../server/src/protocol/index.ts';
 import { diagnose, ensemble, follows } from '../support/diagnosis.ts';
 
 const tooLarge = (minute: string): string[] => [
@@ -45,6 +46,40 @@ it('a cause with evidence in zoo.cfg gets a second mark there', async () => {
     marks.map(({ at }) => at.uri.split('/').at(-1)),
     ['zookeeper.log', 'zoo.cfg'],
   );
+});
+
+it('a mark is in a text log of the server at fault, and links to no decoded file', async () => {
+  const { incidents, ...rest } = await answer;
+  const [incident = assert.fail()] = incidents;
+  const lineIn = (node: string, file: string, line: number): IncidentLine => ({
+    uri: `file:///logs/${node}/${file}`,
+    node,
+    line,
+    instant: 0,
+    text: '',
+  });
+  const packet = lineIn('zk-3', 'quorum.pcap', 3_587);
+  const sample = lineIn('zk-3', 'tcpmon.txt', 7_404);
+  const ofLeader = lineIn('zk-3', 'zookeeper.log', 237);
+  const rejoined: IncidentLine = { ...lineIn('zk-1', 'zookeeper.log', 180), role: 'end' };
+  const ofFollower = lineIn('zk-1', 'zookeeper.log', 122);
+  const marked = (at: IncidentLine, ...others: IncidentLine[]): number[][] =>
+    causeMarksOf({
+      ...rest,
+      problems: [],
+      decodedFiles: [packet.uri],
+      incidents: [
+        {
+          ...incident,
+          lines: [at, ...others],
+          cause: { ...incident.cause, at, servers: [{ node: 'zk-1' }] },
+        },
+      ],
+    }).map((mark) => [mark.at, ...mark.related].map(({ line }) => line));
+  assert.deepEqual(marked(packet, ofLeader, rejoined, ofFollower), [[122, 237, 180]]);
+  assert.deepEqual(marked(sample, ofFollower), [[122, 7_404]]);
+  assert.deepEqual(marked(packet, ofLeader), [[237]]);
+  assert.deepEqual(marked(packet), []);
 });
 
 it('a mark underlines the level, else an exception, else a separator, else the first word of the message', () => {

@@ -1,5 +1,6 @@
 import { incidents } from '../features/incidents/incidents.ts';
-import type { IncidentsParams, IncidentsWithUnassigned } from '../protocol/index.ts';
+import { orBackupUri } from '../files/captures/dataFileUris.ts';
+import type { IncidentsAnswer, IncidentsParams, IncidentsWithUnassigned } from '../protocol/index.ts';
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';
 import { reasonText } from '../workspace/nodes/ownerTexts.ts';
@@ -20,12 +21,24 @@ export async function listIncidents(
   const unassigned = findUnassigned(snapshot, answer.notes);
   const notes = await timeNotes(snapshot);
   const dataCopies = dataCopiesOf(snapshot).length;
+  const decodedFiles = findDecodedFiles(snapshot, answer);
   return {
     ...answer,
+    ...(decodedFiles.length > 0 && { decodedFiles }),
     ...(dataCopies > 0 && { dataCopies }),
     ...(notes.length > 0 && { timeNotes: notes }),
     ...(unassigned.length > 0 && { unassigned }),
   };
+}
+
+function findDecodedFiles({ logs }: Snapshot, answer: IncidentsAnswer): string[] {
+  const decoded = new Set(logs.flatMap((log) => (log.decoded ? log.uri : [])));
+  const evidence = [...answer.incidents, ...answer.problems].flatMap(({ lines, cause }) =>
+    cause.at ? [...lines, cause.at] : lines,
+  );
+  return [...new Set(evidence.map(({ uri }) => uri))].filter(
+    (uri) => decoded.has(uri) || decoded.has(orBackupUri(uri)),
+  );
 }
 
 /** Pairs the logs whose server is unknown with the notes that say so. */

@@ -6,6 +6,8 @@ export interface IncidentsWithUnassigned extends IncidentsAnswer {
   unassigned?: { uri: string; note: string }[];
   /** The notes on doubtful time zones, which lead to the Files page. */
   timeNotes?: string[];
+  /** The files with evidence that are decoded to text. An editor cannot open them at a line by itself. */
+  decodedFiles?: string[];
   /** How many copies of the data were collected. Absent if there are none. */
   dataCopies?: number;
 }

@@ -31,7 +31,7 @@ describe('Incidents', function () {
     assert.match(activeLine(), /^zk-8-node-141\/gc\.log\.0\.current:/);
   });
 
-  it('are in the Problems panel with their rule, fix and related lines, unless that is turned off', async () => {
+  it('are in the Problems panel with their rule and related lines, unless that is turned off', async () => {
     const ourDiagnostics = (): vscode.Diagnostic[] =>
       vscode.languages
         .getDiagnostics()
@@ -41,7 +41,7 @@ describe('Incidents', function () {
     const pause = ourDiagnostics().find(
       ({ code }) => typeof code === 'object' && code.value === 'jvm-pause/gc',
     );
-    assert.match(pause?.message ?? '', /^Full GC 12\.9 s · server 8\n1\. .*(?:GC|heap)/);
+    assert.equal(pause?.message, 'Full GC 12.9 s · server 8');
     assert.ok(
       pause?.relatedInformation?.some(({ message }) =>
         /^server 9 · .*timed out waiting for server 8/.test(message),

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
 import type { ServerProcess } from '../../connection/languageClient.ts';
-import { type Step, stepText, visibleText } from '#protocol';
+import { visibleText } from '#protocol';
 import { SHOW_PAGE } from '../../commands/ids.ts';
 import { fileOf } from '../../correlation/correlations.ts';
 import { type CauseMark, causeMarksOf, underlineRange } from './marks.ts';
@@ -34,16 +34,7 @@ export function causeDiagnostics(view: IncidentsView, server: ServerProcess): vs
   );
 }
 
-function diagnosticOf({
-  at,
-  id,
-  severity,
-  title,
-  page,
-  steps,
-  occurrences,
-  related,
-}: CauseMark): vscode.Diagnostic {
+function diagnosticOf({ at, id, severity, title, page, occurrences, related }: CauseMark): vscode.Diagnostic {
   const file = fileOf(at.uri).toString();
   const document = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file);
   const [start, end] =
@@ -51,13 +42,11 @@ function diagnosticOf({
   const heading = occurrences > 1 ? t('{0} ({1} times)', title, occurrences) : title;
   const diagnostic = new vscode.Diagnostic(
     new vscode.Range(at.line, start, at.line, end),
-    [heading, ...steps.filter(({ forNextTime }) => !forNextTime).flatMap(stepLines)]
-      .map((line) => visibleText(line))
-      .join('\n'),
+    visibleText(heading),
     SEVERITIES[severity],
   );
   diagnostic.source = 'Log Lens';
-  // The id links to the page with the full details.
+  // The id links to the page with the details and the steps.
   const query = encodeURIComponent(JSON.stringify([page]));
   diagnostic.code = { value: id, target: vscode.Uri.from({ scheme: 'command', path: SHOW_PAGE, query }) };
   diagnostic.relatedInformation = related.map(
@@ -74,8 +63,3 @@ function diagnosticOf({
   );
   return diagnostic;
 }
-
-const stepLines = (step: Step, index: number, all: readonly Step[]): string[] => [
-  `${all.length > 1 ? `${index + 1}. ` : ''}${stepText(step)}`,
-  ...(step.command === undefined ? [] : [`$ ${step.command}`]),
-];

@@ -1,12 +1,11 @@
 import {
   type IncidentLine,
-  type IncidentsAnswer,
+  type IncidentsWithUnassigned,
   isStopOrKill,
   type LineLocation,
   type ListedFinding,
   type PageTarget,
   pageTargetOf,
-  type Step,
 } from '#protocol';
 
 /** A cause as the Problems panel shows it, on one line of one file. */
@@ -17,7 +16,6 @@ export interface CauseMark {
   readonly severity: 'error' | 'warning' | 'information';
   readonly title: string;
   readonly page: PageTarget;
-  readonly steps: readonly Step[];
   /** How many incidents have this cause on these servers. */
   readonly occurrences: number;
   readonly related: readonly IncidentLine[];
@@ -26,10 +24,15 @@ export interface CauseMark {
 const CONFIG_FILE = /(?:\.cfg(?:\.dynamic[^/]*)?|\/zookeeper\.properties)$/;
 
 /**
- * Returns a mark for each cause, on the line that shows it in its latest occurrence. A cause with evidence in
- * zoo.cfg gets a second mark there.
+ * Returns a mark for each cause, on a line of its latest occurrence. A cause with evidence in zoo.cfg gets a second
+ * mark there. Decoded files get no mark and no link, because the panel would open them at their first line.
  */
-export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMark[] {
+export function causeMarksOf({
+  incidents,
+  problems,
+  decodedFiles = [],
+}: IncidentsWithUnassigned): CauseMark[] {
+  const isText = ({ uri }: LineLocation): boolean => !decodedFiles.includes(uri);
   const byCause = new Map<string, { entry: ListedFinding; occurrences: number }>();
   for (const entry of [...incidents, ...problems]) {
     const { id, servers } = entry.cause;
@@ -37,9 +40,9 @@ export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMar
     byCause.set(key, { entry, occurrences: (byCause.get(key)?.occurrences ?? 0) + 1 });
   }
   return [...byCause.values()].flatMap(({ entry, occurrences }) => {
-    const { cause, lines, title } = entry;
-    const causeLine =
-      lines.find(({ uri, line }) => uri === cause.at?.uri && line === cause.at.line) ?? cause.at ?? lines[0];
+    const { cause, title } = entry;
+    const lines = entry.lines.filter(isText);
+    const causeLine = chooseLine(cause, lines, cause.at && isText(cause.at) ? cause.at : undefined);
     const settingLine = lines.find((line) => line !== causeLine && CONFIG_FILE.test(line.uri));
     return [causeLine, settingLine].flatMap((at) =>
       at
@@ -49,13 +52,29 @@ export function causeMarksOf({ incidents, problems }: IncidentsAnswer): CauseMar
             severity: severityOf(entry),
             title,
             page: pageTargetOf(entry),
-            steps: cause.steps ?? [],
             occurrences,
             related: lines.filter((line) => line !== at),
           }
         : [],
     );
   });
+}
+
+/**
+ * Chooses a line of a server at fault, because the Explorer colours the marked file and its folders. Only if those
+ * servers have no line is another file marked.
+ */
+function chooseLine(
+  { servers }: ListedFinding['cause'],
+  lines: readonly IncidentLine[],
+  causeAt: LineLocation | undefined,
+): CauseMark['at'] | undefined {
+  const causeLine = lines.find(({ uri, line }) => uri === causeAt?.uri && line === causeAt.line) ?? causeAt;
+  const atFault = lines.filter((line) => servers.some(({ node }) => node === line.node));
+  const isCauseAtFault = atFault.some(({ uri }) => uri === causeAt?.uri);
+  if (isCauseAtFault || atFault.length === 0) return causeLine ?? lines[0];
+  const showsTrouble = ({ role, uri }: IncidentLine): boolean => role !== 'end' && !CONFIG_FILE.test(uri);
+  return atFault.find(showsTrouble) ?? atFault[0];
 }
 
 /**
