@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { compactView } from '../../server/src/features/document/compactView.ts';
 import { detect } from '../../server/src/formats/detect.ts';
+import { packets } from '../../server/src/formats/packets/index.ts';
 import {
   type CompactParams,
   type CompactRange,
@@ -143,7 +144,7 @@ describe('the compact view of a server log', () => {
     ];
     const nextDay = zookeeperLine('00:00:01,000', 'b', 'INFO', '2023-10-25').trim();
     assert.deepEqual(await drawn([zookeeperLine('23:59:59,000', 'a').trim(), ...trace, nextDay, nextDay]), [
-      '23:59:59,000 … INFO  … a',
+      '2023-10-24 23:59:59,000 … INFO  … a',
       ...trace,
       '2023-10-25 00:00:01,000 … INFO  … b',
       '00:00:01,000 … INFO  … b',
@@ -155,6 +156,28 @@ describe('the compact view of a server log', () => {
       (id) => `zk-${id}  | ${zookeeperLine('10:00:01,250', `Step ${id}`).trim()}`,
     );
     assert.equal((await drawn(lines))[1], 'zk-2  | … 10:00:01,250 … INFO  … Step 2');
+  });
+});
+
+describe('the date of the first line', () => {
+  const onDay = (day: string): string => zookeeperLine('10:00:00,000', 'a', 'INFO', day).trim();
+  const frames = Array<string>(80).fill(`\tat ${LEARNER}.readPacket(Learner.java:153)`);
+
+  it('stays in a log of several days, also if a long trace ends it', async () => {
+    const lines = [onDay('2023-10-24'), onDay('2023-10-24'), onDay('2023-10-26'), ...frames];
+    assert.deepEqual((await drawn(lines, { toLine: 2 })).slice(0, 2), [
+      '2023-10-24 10:00:00,000 … INFO  … a',
+      '10:00:00,000 … INFO  … a',
+    ]);
+  });
+
+  it('is the local one where times are converted', async () => {
+    const beforeMidnight = 33_479;
+    const lines = [0, 1, 2].map((second) => sample('SendQ=0', beforeMidnight + second));
+    assert.deepEqual(
+      (await drawn(lines)).map((line) => line.split('  ')[0]),
+      ['2023-10-25 23:59:59', '2023-10-26 00:00:00', '00:00:01'],
+    );
   });
 });
 
@@ -236,6 +259,20 @@ describe('the compact view of a tcpmon export', () => {
     );
   });
 
+  it('leaves room for the value in a narrow editor', async () => {
+    const ofHost = (host: string): string => `net,Hostname=${host} TcpRetransSegs=7 1698216120`;
+    const narrow = { offsetMinutes: 480, isNarrow: true };
+    assert.deepEqual(
+      await drawn([sample('RetransTotal=3', 7), sample('RetransTotal=4', 8), ofHost('zk-9')], narrow),
+      [
+        '14:42:07 …141:42652 RetransTotal=3',
+        '14:42:08 …141:42652 RetransTotal=4 (+1)',
+        '14:42:00 TcpRetransSegs=7',
+      ],
+    );
+    assert.equal((await drawn(['zk-8', 'zk-9'].map(ofHost), narrow))[1], '14:42:00 zk-9 TcpRetransSegs=7');
+  });
+
   it('compares samples in time order', async () => {
     const shown = await drawn([
       sample('RetransTotal=1', 0),
@@ -264,6 +301,17 @@ describe('the compact view of a tcpmon export', () => {
     compactView({ lineCount: 1e6, lines }, dialect, { fromLine: 500_000, toLine: 500_100 });
     assert.ok(linesRead < 2_000, String(linesRead));
   });
+});
+
+it('shows the local time of a packet, or says that it is UTC', () => {
+  const packet = '2024-03-01T05:22:41.271056Z 10.2.0.1:46272 > 10.2.0.3:2888 [P.] length 80 win 62';
+  const source = { lineCount: 1, lines: () => [packet] };
+  const { dialect = assert.fail() } = packets.recognise(headOf(packet));
+  const timeIn = (zone: Pick<CompactParams, 'offsetMinutes'>): unknown =>
+    compactView(source, dialect, { fromLine: 0, toLine: 1, ...zone });
+  const hidden = { line: 0, start: 0, end: 27 };
+  assert.deepEqual(timeIn({ offsetMinutes: 330 }), [{ ...hidden, end: 0, text: '10:52:41.271056' }, hidden]);
+  assert.deepEqual(timeIn({}), [{ ...hidden, end: 0, text: '05:22:41.271056 UTC' }, hidden]);
 });
 
 describe('the overview ruler', () => {

@@ -5,10 +5,12 @@ import zlib from 'node:zlib';
 import { pack } from 'tar-stream';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
+import { withCaseLogs } from './caseLogs.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
 import { event } from './incident.mjs';
 
-export const name = 'Opens a bundle from the explorer, and correlates from a log in it';
+export const name =
+  'Opens bundles from the explorer, correlates from a log in one, and follows a problem into one';
 
 const ROTATED_LOG = '2023-10-24 09:00:00,000 [myid:9] - INFO  [main:QuorumPeer@1480] - FOLLOWING\n';
 
@@ -84,7 +86,50 @@ export default async (open) => {
   } finally {
     fs.rmSync(folder, { recursive: true, force: true });
   }
+  await withCaseLogs('five-hosts/rack-uplink', (collected) => checkForwardedArchives(open, collected));
 };
+
+/** The archives of `collect` are named after their hosts, and have no `.log-lens` beside them. */
+async function checkForwardedArchives(open, folder) {
+  const workbench = await open({ folder });
+  const { page } = workbench;
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.locator('.explorer-folders-view .monaco-list-row', { hasText: 'hci-33-23.tar.gz' }).click();
+  await assertEventually(async () =>
+    assert.deepEqual(await page.locator('.tab .label-name').allInnerTexts(), ['zookeeper.log']),
+  );
+  await workbench.waitForLanguageMode('ZooKeeper Log');
+  await eventually(workbench.incidentCounts, (text) => text.includes('1 incident'), 'the incident');
+  await workbench.goToLine(224);
+  await assertEventually(async () => {
+    assert.match((await workbench.drawnLine(224)) ?? '', / ERROR server 5 Unexpected exception/);
+    assert.match((await workbench.drawnLine(237)) ?? '', / ERROR server 3 Unexpected exception/);
+  });
+  await workbench.screenshot('collected-archive');
+
+  // The deciding evidence is in the leader's tcpmon data, but the leader is healthy.
+  await page.locator('#status\\.problems').click();
+  const problem = page.locator('.markers-panel .monaco-list-row', { hasText: 'Packet loss' });
+  await problem
+    .locator('.marker-message-line')
+    .first()
+    .click({ position: { x: 20, y: 8 } });
+  await eventually(workbench.cursorPosition, ({ line }) => line === 122, 'the line of server 3');
+  await eventually(workbench.statusBarText, (text) => text.includes('server 3'), 'the log of server 3');
+  assert.doesNotMatch(await page.locator('.markers-panel').innerText(), /ping|pcap|tcpmon/);
+  await workbench.screenshot('problem-opens-its-line');
+
+  // A capture shows the time of the logs, and its remarks are in view.
+  await workbench.runCommand('View: Toggle Panel Visibility');
+  await workbench.clickTreeRow('Log Bundles', 'root');
+  await eventually(() => workbench.tree('Log Bundles'), (rows) => rows.some(({ label }) => label.includes('.pcap')), 'the capture');
+  await workbench.clickTreeRow('Log Bundles', 'tcpdump-trace-270104-130545.pcap0');
+  await workbench.waitForLanguageMode('Packet Capture');
+  await workbench.goToLine(3588);
+  await assertEventually(async () => assert.match((await workbench.drawnLine(3588)) ?? '', /^13:06:3\d\.\d{6} 10\.253\./));
+  await eventually(() => workbench.isReadable('retransmission', 0), Boolean, 'a retransmission in view');
+  await workbench.screenshot('capture-in-local-time');
+}
 
 async function writeFolder(folder) {
   const log = fs.readFileSync(path.join(samplesFolder, 'generated', event('first.readTimedOut').file));

@@ -17,7 +17,8 @@ export default async (open) => {
     assertEventually(async () => assert.match((await workbench.drawnLine(number)) ?? '', pattern));
   const waitUntilReadable = (text) =>
     eventually(() => workbench.isReadable(text, 0), Boolean, `${text} in view`);
-  const compactLine = new RegExp(`^14:17:48,213 … ERROR … ${MESSAGE}$`);
+  // This connection began before the log, so no line names its server.
+  const compactLine = new RegExp(`^14:17:48,213 … ERROR 10\\.20\\.0\\.141 ${MESSAGE}$`);
   const wholeLine = /^2023-10-25T14:17:48,213 \[myid:\] - ERROR \[LearnerHandler/;
   const wrappedLine = new RegExp(`${wholeLine.source}(?!.*still open)`);
 
@@ -26,6 +27,14 @@ export default async (open) => {
   await eventually(workbench.incidentCounts, (text) => text.includes('2 incidents'), 'the incidents');
   await eventually(() => rulerHasErrors(page), Boolean, 'errors in the overview ruler');
   await workbench.screenshot('compact-server-log');
+
+  assert.match(
+    await hoverAddedText(workbench, '10.20.0.141'),
+    /\[LearnerHandler-\/10\.20\.0\.141:37630:LearnerHandler@629\]/,
+  );
+  await workbench.screenshot('compact-hidden-thread');
+  assert.match(await hoverAddedText(workbench, '…'), /\[myid:\] -/);
+  await page.locator('.part.statusbar').hover();
 
   // Neither a click nor moving up and down changes a line. An expansion would come within this time.
   const assertStaysCompact = () =>
@@ -70,6 +79,7 @@ export default async (open) => {
   await workbench.hoverText(7404, 'RetransTotal', /segment/);
   await workbench.press('Escape');
   await workbench.screenshot('compact-tcpmon');
+  await checkThirdOfWindow(workbench, waitForLine);
 
   const toggle = () => page.getByRole('button', { name: 'Toggle Compact View' }).click();
   await toggle();
@@ -103,6 +113,39 @@ export default async (open) => {
     await open({ openFile: inIncident(file), line, settings: { 'editor.wordWrap': 'on' } }),
   );
 };
+
+/** Points at a text that is drawn in place of hidden text, in the cursor's line, and returns the hover. */
+function hoverAddedText({ page }, text) {
+  const readHover = async () => {
+    await page.locator('.part.statusbar').hover();
+    await page.locator('.monaco-hover:visible').waitFor({ state: 'hidden' });
+    const { x, y } = await page
+      .locator('.editor-instance .view-line', { hasText: MESSAGE })
+      .evaluate((line, wanted) => {
+        const isWanted = (span) => window.getComputedStyle(span, '::before').content === `"${wanted}"`;
+        const box = [...line.querySelectorAll('span')].find(isWanted).getBoundingClientRect();
+        return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+      }, text);
+    await page.mouse.move(x, y, { steps: 2 });
+    return page.locator('.monaco-hover:visible').innerText({ timeout: 3_000 });
+  };
+  return eventually(
+    () => readHover().catch(() => ''),
+    (hover) => hover.includes('['),
+    `the hover on ${text}`,
+  );
+}
+
+/** Checks that a sample's field and value fit one of three panes, and that one pane has the whole socket again. */
+async function checkThirdOfWindow(workbench, waitForLine) {
+  await workbench.runCommand('View: Close Primary Side Bar');
+  for (let pane = 0; pane < 2; pane++) await workbench.runCommand('View: Split Editor Right');
+  await waitForLine(7404, /^14:42:08 …141:42652 RetransTotal=\d+ \(\+\d\)$/);
+  await eventually(() => workbench.isReadable('RetransTotal=3', 2), Boolean, 'the value in view');
+  await workbench.screenshot('compact-tcpmon-third');
+  await workbench.runCommand('View: Close Editors in Other Groups');
+  await waitForLine(7404, /^14:42:08 {2}:2888 → /);
+}
 
 /** Checks the language, the compact view and the clock of logs that never mention ZooKeeper. */
 async function checkOtherPrograms(workbench, waitForLine) {

@@ -15,8 +15,10 @@ export interface CompactSpan extends Columns {
 export interface CompactContext {
   /** Returns up to `count` lines that come directly before them. */
   readonly linesAbove: (count: number) => readonly string[];
-  /** Formats a Unix time in ms as a time of day. */
-  readonly formatTime: (ms: number) => string;
+  /** Formats a Unix time in ms as a time of day. `fraction` follows the seconds. */
+  readonly formatTime: (ms: number, fraction?: string) => string;
+  /** Whether the editor shows only about 40 characters. */
+  readonly isNarrow: boolean;
 }
 
 /** Hides the text before the first of the `kept` parts, and replaces the text between them with ellipses. */

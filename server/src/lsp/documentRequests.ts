@@ -17,6 +17,7 @@ import { cursor } from '../features/document/cursor.ts';
 import { documentSymbols } from '../features/document/documentSymbols.ts';
 import { foldingRanges } from '../features/document/foldingRanges.ts';
 import { allSemanticTokens, semanticTokens } from '../features/document/semanticTokens.ts';
+import { mayHavePeerThread } from '../features/document/threadPeer.ts';
 import { troubleLines } from '../features/document/troubleLines.ts';
 import { addressesWithinTimeout } from '../features/hover/queryOtherLogs.ts';
 import { detection } from '../features/logs/detection.ts';
@@ -34,6 +35,7 @@ import {
   type TroubleLines,
 } from '../protocol/index.ts';
 import { clientOfLog } from '../workspace/clients/clientLog.ts';
+import { findLearners } from '../workspace/nodes/learnerConnections.ts';
 import { reasonText } from '../workspace/nodes/ownerTexts.ts';
 import { processName, originOf } from '../workspace/origin.ts';
 import type { Context } from './context.ts';
@@ -113,13 +115,16 @@ export async function compactLines(
   const isShared =
     parts.some(({ dialect }) => dialect.prefix) ||
     document.log.recognition.parts?.some(({ isFromOwnServer }) => isFromOwnServer);
-  return compactView(
-    document.source,
-    document.dialect,
-    params,
-    parts.map(({ dialect }) => dialect),
+  const { source, log } = document;
+  const hasPeers = source.lines(params.fromLine, params.toLine).some(mayHavePeerThread);
+  // Drawing waits for no analysis. The client asks again when one has finished.
+  const ensemble = editor.workspace.snapshots.latest?.ensembleIfBuilt;
+  const learnerAt = hasPeers ? await findLearners(log, ensemble).catch(() => undefined) : undefined;
+  return compactView(source, document.dialect, params, {
+    parts: parts.map(({ dialect }) => dialect),
     isShared,
-  );
+    learnerAt,
+  });
 }
 
 /** Returns the lines to mark in the overview ruler. Null if the document is not an open log. */

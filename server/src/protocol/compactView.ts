@@ -5,6 +5,8 @@ export interface CompactParams {
   toLine: number;
   /** The UTC offset in which Unix times are shown. Without it, they are labelled as UTC. */
   offsetMinutes?: number;
+  /** Set if the editor shows only about 40 characters. */
+  isNarrow?: boolean;
 }
 
 /** Columns `[start, end)` of a line that are hidden, unless they are dimmed. */

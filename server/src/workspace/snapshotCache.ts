@@ -19,6 +19,11 @@ export class SnapshotCache {
     return this.#entries.length === 0;
   }
 
+  /** The snapshot that was used last. Its files may have changed since. */
+  get latest(): Snapshot | undefined {
+    return this.#entries[0]?.snapshot;
+  }
+
   /** Rises whenever the snapshots so far may no longer be held. */
   get generation(): number {
     return this.#renewals + (this.growth?.replacements ?? 0);

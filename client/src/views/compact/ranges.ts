@@ -20,27 +20,33 @@ export function blocksInView({ visibleRanges, document }: vscode.TextEditor): nu
 /** Requests the ranges that the compact view hides or dims, and keeps the latest of each document. */
 export class CompactRanges {
   readonly #server: ServerProcess;
-  readonly #cache = new WeakMap<vscode.TextDocument, Map<string, CompactRange[]>>();
+  #cache = new WeakMap<vscode.TextDocument, Map<string, CompactRange[]>>();
 
   constructor(server: ServerProcess) {
     this.#server = server;
+  }
+
+  /** Drops all answers, because the server may now know the peers of more lines. */
+  clear(): void {
+    this.#cache = new WeakMap();
   }
 
   /** Returns the same array while nothing changes. Undefined if the server has no answer. Never rejects. */
   async ofBlock(
     document: vscode.TextDocument,
     block: number,
-    offsetMinutes: number | undefined,
+    { offsetMinutes, isNarrow }: { readonly offsetMinutes: number | undefined; readonly isNarrow: boolean },
   ): Promise<CompactRange[] | undefined> {
     const cache = this.#cache.get(document) ?? new Map<string, CompactRange[]>();
     this.#cache.set(document, cache);
-    const key = [block, document.version, offsetMinutes].join();
+    const key = [block, document.version, offsetMinutes, isNarrow].join();
     const ranges =
       cache.get(key) ??
       (await this.#server.requestIfRunning<CompactRange[]>(requests.compact, {
         uri: document.uri.toString(),
         fromLine: block * BLOCK_LINES,
         toLine: (block + 1) * BLOCK_LINES,
+        isNarrow,
         ...(offsetMinutes !== undefined && { offsetMinutes }),
       } satisfies CompactParams));
     if (cache.size > MAX_CACHED_BLOCKS) cache.clear();

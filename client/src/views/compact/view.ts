@@ -4,11 +4,17 @@ import { isHandledLog, type ServerProcess } from '../../connection/languageClien
 import type { Presence } from '../../detection/presence.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { type Blocks, CompactEditor } from './compactEditor.ts';
+import { isNarrow } from './paneWidth.ts';
 import { blocksInView, CompactRanges } from './ranges.ts';
 import { CompactStyles } from './styles.ts';
 import { WordWrap } from './wordWrap.ts';
 
-const LANGUAGES: ReadonlySet<string> = new Set(['zookeeper-log', 'gc-log', 'tcpmon-export']);
+const LANGUAGES: ReadonlySet<string> = new Set([
+  'zookeeper-log',
+  'gc-log',
+  'tcpmon-export',
+  'packet-capture',
+]);
 /** Decides whether the view is on, until the button is used. */
 const SETTING = 'logLens.correlate.foldPrefixes';
 const STATE_KEY = 'compactView';
@@ -55,7 +61,10 @@ export class CompactView implements vscode.Disposable {
         if (change.affectsConfiguration(SETTING)) void this.#remember(undefined);
       }),
       server.onDidSyncDocuments(updateAll),
-      incidents.onDidAnswer(updateAll),
+      incidents.onDidAnswer(() => {
+        this.#ranges.clear();
+        updateAll();
+      }),
       presence.onDidAppear(updateAll),
     );
   }
@@ -130,10 +139,13 @@ export class CompactView implements vscode.Disposable {
     const { document } = editor;
     // A diff has no column. Its differences may be in the hidden parts.
     if (!this.#editors.has(editor) && editor.viewColumn !== undefined && this.#supports(document)) {
-      const load = (): Promise<Blocks> => {
-        const offset = this.#incidents.answer?.zoneOffsetMinutes;
+      const load = async (): Promise<Blocks> => {
+        const options = {
+          isNarrow: document.languageId === 'tcpmon-export' && (await isNarrow(editor)),
+          offsetMinutes: this.#incidents.answer?.zoneOffsetMinutes,
+        };
         const blocks = this.isShownIn(document) ? blocksInView(editor) : [];
-        return Promise.all(blocks.map((block) => this.#ranges.ofBlock(document, block, offset)));
+        return Promise.all(blocks.map((block) => this.#ranges.ofBlock(document, block, options)));
       };
       this.#editors.set(editor, new CompactEditor(editor, this.#styles, load));
     }

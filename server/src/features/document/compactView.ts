@@ -5,25 +5,31 @@ import type { LogRecord } from '../../log/record.ts';
 import { offsetMinutes as offsetOfZone } from '../../log/zone.ts';
 import type { CompactParams, CompactRange } from '../../protocol/compactView.ts';
 import { DAY_MS } from '../../protocol/units.ts';
+import type { LearnerAt } from '../../workspace/nodes/learnerConnections.ts';
 import { journalColumns, recordColumns, syslogColumns } from './keptColumns.ts';
 import type { LineSource } from './lineSource.ts';
+import { mayHavePeerThread, withPeer } from './threadPeer.ts';
 
 /** The most lines in one answer. */
 const MAX_LINES = 1_000;
 /** How many earlier lines are read for the date of the previous record, and how many at each end of the file for its hosts. */
 const CONTEXT_LINES = 50;
 
-/**
- * Says how to draw some lines so that time, level and message are in view. Reads only nearby lines.
- * `parts` read the logs that share the file. `isShared` is true if they are from several servers, so
- * that each line has to show its source.
- */
+/** What is known about a file besides its lines. */
+interface FileFacts {
+  /** These read the logs that share the file. */
+  readonly parts?: readonly Dialect[];
+  /** True if they are from several servers, so that each line has to show its source. */
+  readonly isShared?: boolean | undefined;
+  readonly learnerAt?: LearnerAt | undefined;
+}
+
+/** Says how to draw some lines so that time, level and message are in view. Reads only nearby lines, and the ends. */
 export function compactView(
   source: LineSource,
   dialect: Dialect,
-  { fromLine, toLine, offsetMinutes }: Omit<CompactParams, 'uri'>,
-  parts: readonly Dialect[] = [],
-  isShared = false,
+  { fromLine, toLine, offsetMinutes, isNarrow = false }: Omit<CompactParams, 'uri'>,
+  { parts = [], isShared = false, learnerAt }: FileFacts = {},
 ): CompactRange[] {
   const firstLine = Math.max(0, fromLine - CONTEXT_LINES);
   const endLine = Math.min(source.lineCount, toLine, fromLine + MAX_LINES);
@@ -32,7 +38,8 @@ export function compactView(
   const lines = written.map(withoutTerminalCodes);
   const context = {
     linesAbove: (count: number) => source.lines(Math.max(0, firstLine - count), firstLine),
-    formatTime: (ms: number) => timeOfDay(ms, offsetMinutes),
+    formatTime: (ms: number, fraction = '') => timeOfDay(ms, fraction, offsetMinutes),
+    isNarrow,
   };
   const inSyslog = syslogColumns(lines, [
     source.lines(0, CONTEXT_LINES),
@@ -43,8 +50,9 @@ export function compactView(
   for (const reader of isAlone ? [dialect] : parts) {
     const own = reader.compact?.(lines, context) ?? [];
     for (const index of lines.keys()) if (own[index]?.length) spans[index] = own[index];
-    let previousDay = NaN;
-    for (const record of reader.read({ firstLine, lines, offsets: lines.map(() => 0) }, undefined, 'row')) {
+    // The first record is compared with the last, so it keeps its date in a log of several days.
+    let previous = firstLine === 0 ? lastRecord(source, reader) : undefined;
+    for (const record of recordsIn(lines, firstLine, reader)) {
       const index = record.line - firstLine;
       const line = lines[index] ?? '';
       const [first, ...rest] =
@@ -57,16 +65,47 @@ export function compactView(
       const hidden = isDone
         ? (spans[index] ?? [])
         : keepOnly(line, recordColumns(line, record, reader, isShared));
-      // The first record of a new day keeps its date.
-      const day = writtenDay(record, reader);
-      spans[index] = Math.abs(day - previousDay) > 0 ? hidden.filter(({ start }) => start > 0) : hidden;
-      if (Number.isFinite(day)) previousDay = day;
+      const named = withPeer(hidden, line, record, learnerAt);
+      const dayOf = ({ stamp }: LogRecord): number =>
+        hasAddedTime(named) ? localDay(stamp, offsetMinutes) : writtenDay(stamp, reader);
+      const day = dayOf(record);
+      const isNewDay = previous !== undefined && Math.abs(day - dayOf(previous)) > 0;
+      spans[index] = isNewDay ? withDate(named, day) : named;
+      if (Number.isFinite(day)) previous = record;
     }
   }
   return spans
     .map((onLine, index) => withColourCodes(onLine, written[index] ?? ''))
     .flatMap((onLine, index) => onLine.map((span) => ({ ...span, line: firstLine + index })))
     .filter(({ line }) => line >= fromLine);
+}
+
+function recordsIn(lines: readonly string[], firstLine: number, reader: Dialect): LogRecord[] {
+  // A row is cheaper to read, but has no thread.
+  const purpose = lines.some(mayHavePeerThread) ? undefined : 'row';
+  return reader.read({ firstLine, lines, offsets: lines.map(() => 0) }, undefined, purpose);
+}
+
+/** Finds the last dated record of a document. A long stack trace may follow it. */
+function lastRecord(source: LineSource, reader: Dialect): LogRecord | undefined {
+  for (const count of [CONTEXT_LINES, MAX_LINES]) {
+    const firstLine = Math.max(0, source.lineCount - count);
+    const lines = source.lines(firstLine, source.lineCount).map(withoutTerminalCodes);
+    const last = recordsIn(lines, firstLine, reader).findLast(({ stamp }) => Number.isFinite(stamp));
+    if (last) return last;
+  }
+  return undefined;
+}
+
+/** Whether a line begins with a time that is converted from UTC, and so is not part of its text. */
+const hasAddedTime = ([first]: readonly CompactSpan[]): boolean =>
+  first?.start === 0 && /^\d\d:\d\d:\d\d/.test(first.text ?? '');
+
+/** Shows the date of a line: the one that it has, or the local one before an added time. */
+function withDate(spans: readonly CompactSpan[], day: number): CompactSpan[] {
+  if (!hasAddedTime(spans)) return spans.filter(({ start }) => start > 0);
+  const date = new Date(day * DAY_MS).toISOString().slice(0, 10);
+  return spans.map((span, index) => (index === 0 ? { ...span, text: `${date} ${span.text}` } : span));
 }
 
 /** Moves spans from a line without colour codes to the line as it was written, and hides the remaining codes. */
@@ -85,13 +124,16 @@ function withColourCodes(spans: readonly CompactSpan[], written: string): readon
   return [...moved, ...codes.filter((code) => !isHidden(code))].sort((a, b) => a.start - b.start);
 }
 
-function timeOfDay(ms: number, offsetMinutes: number | undefined): string {
-  const time = new Date(ms + (offsetMinutes ?? 0) * 60_000).toISOString().slice(11, 19);
+function timeOfDay(ms: number, fraction: string, offsetMinutes: number | undefined): string {
+  const time = new Date(ms + (offsetMinutes ?? 0) * 60_000).toISOString().slice(11, 19) + fraction;
   return offsetMinutes === undefined ? `${time} UTC` : time;
 }
 
+const localDay = (ms: number, offsetMinutes = 0): number =>
+  Math.floor((ms + offsetMinutes * 60_000) / DAY_MS);
+
 /** Numbers the date that a record's line shows. NaN if it shows none. */
-function writtenDay({ stamp }: LogRecord, { timeBase, writtenOffset }: Dialect): number {
+function writtenDay(stamp: LogRecord['stamp'], { timeBase, writtenOffset }: Dialect): number {
   if (!Number.isFinite(stamp) || (timeBase !== 'local' && !writtenOffset)) return NaN;
   return Math.floor((stamp + (writtenOffset ? offsetOfZone(writtenOffset, stamp) * 60_000 : 0)) / DAY_MS);
 }

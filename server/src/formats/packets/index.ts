@@ -2,6 +2,7 @@ import { t } from '#translate';
 import type { Dialect, LogFormat } from '../../log/format.ts';
 import { type Measure, RETRANSMISSIONS } from '../../log/measure.ts';
 import { coloursOf } from './colours.ts';
+import { compactPackets } from './compact.ts';
 import { headerFinder, stampOf } from './headerFinder.ts';
 import { recordsOf, segmentOn } from './records.ts';
 import { idsOf, tokensOf } from './tokens.ts';
@@ -15,6 +16,7 @@ const dialect: Dialect = {
   tokens: tokensOf,
   ids: idsOf,
   colours: coloursOf,
+  compact: compactPackets,
   connections: { segment: segmentOn },
   measure: (name) => (name === RETRANSMISSIONS ? retransmissions : undefined),
 };

@@ -16,12 +16,37 @@ const SUBJECT_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
 const BEFORE_TAG_VALUE = /^\w+="?/;
 /** An IPv4 address, also inside an IPv6 one. */
 const IPV4 = /\d{1,3}(?:\.\d{1,3}){3}/;
+/** The last number of an address, and its port. */
+const ADDRESS_END = /[\da-f]{1,4}\]?[:_]\d{1,5}$/;
 const PORT = /[:_]\d{1,5}$/;
+
+/** How much of its subject a line keeps, and what separates its parts. */
+interface Layout {
+  readonly keptOfTag: (line: string, tag: NameValue) => KeptPart[];
+  readonly afterTime: string;
+  readonly beforeValue: string;
+  readonly beforeIncrease: string;
+}
+
+const WIDE: Layout = { keptOfTag, afterTime: '  ', beforeValue: ' … ', beforeIncrease: '   ' };
+
+/** Leaves half of 40 characters to the value: `14:42:08 …141:42652 RetransTotal=4 (+1)`. */
+const narrowLayout = (hasSeveralHosts: boolean): Layout => ({
+  keptOfTag(line, tag) {
+    if (tag.name === 'LocalAddr' || (tag.name === 'Hostname' && !hasSeveralHosts)) return [];
+    const value = valueColumns(line, tag);
+    const end = tag.name === 'PeerAddr' ? findColumns(line, ADDRESS_END, value) : undefined;
+    return [end ? { ...end, lead: '…', separator: ' …' } : { ...value, separator: ' ' }];
+  },
+  afterTime: ' ',
+  beforeValue: ' ',
+  beforeIncrease: ' ',
+});
 
 /** Reduces export lines to time, subject and values, and shows how each value changed. */
 export function compactSamples(
   lines: readonly string[],
-  { linesAbove, formatTime }: CompactContext,
+  { linesAbove, formatTime, isNarrow }: CompactContext,
   parser: () => Parser,
 ): CompactSpan[][] {
   const samples = parseWithEarlier(lines, linesAbove, parser);
@@ -31,14 +56,16 @@ export function compactSamples(
   for (const sample of samples) if (sample) bySeries.get(seriesKey(sample))?.push(sample);
   // tcpmon does not always write its samples in time order.
   for (const series of bySeries.values()) series.sort((a, b) => a.stamp - b.stamp);
+  const hosts = new Set(samples.flatMap((sample) => (sample && tagValue(sample, 'Hostname')) ?? []));
+  const layout = isNarrow ? narrowLayout(hosts.size > 1) : WIDE;
   return lines.map((line, index) => {
     const sample = shown[index];
     if (!sample) return [];
     const previous = bySeries.get(seriesKey(sample))?.findLast(({ stamp }) => stamp < sample.stamp);
     return [
-      { start: 0, end: 0, text: `${formatTime(sample.stamp)}  ` },
-      ...hiddenParts(line, sample),
-      ...sample.values.flatMap((pair) => markChange(pair, previous)),
+      { start: 0, end: 0, text: `${formatTime(sample.stamp)}${layout.afterTime}` },
+      ...hiddenParts(line, sample, layout),
+      ...sample.values.flatMap((pair) => markChange(pair, previous, layout)),
     ];
   });
 }
@@ -67,32 +94,39 @@ const seriesKey = (sample: Sample): string | undefined =>
 const columnsOf = (pair: NameValue): Columns[] => (pair.valueRange ? [pair, pair.valueRange] : [pair]);
 
 /** Hides everything but the subject and the values. A line with damaged tags stays whole. */
-function hiddenParts(line: string, sample: Sample): CompactSpan[] {
+function hiddenParts(line: string, sample: Sample, layout: Layout): CompactSpan[] {
   if (!ownerOf(sample)) return [];
   const subject = sample.tags
     .filter(({ name, start, end }) => end > start && SUBJECT_TAGS[sample.measurement].includes(name))
-    .flatMap((tag) => keptOfTag(line, tag));
-  const values = sample.values.flatMap(columnsOf).map(({ start, end }) => ({ start, end, separator: ' … ' }));
-  const kept = [...subject, ...values, { start: line.length, end: line.length, separator: '' }];
+    .flatMap((tag) => layout.keptOfTag(line, tag));
+  const values = sample.values
+    .flatMap(columnsOf)
+    .map(({ start, end }) => ({ start, end, separator: layout.beforeValue }));
+  const kept: KeptPart[] = [...subject, ...values, { start: line.length, end: line.length, separator: '' }];
   kept.sort((a, b) => a.start - b.start);
-  return kept.flatMap(({ start: end, separator }, index) => {
+  return kept.flatMap(({ start: end, separator, lead = '' }, index) => {
     const start = kept[index - 1]?.end ?? 0;
     const isHidden = end - start > 1 || (end > start && separator === '');
-    return isHidden ? [{ start, end, ...(index > 0 && separator !== '' && { text: separator }) }] : [];
+    const text = index > 0 ? separator : lead;
+    return isHidden ? [{ start, end, ...(text !== '' && { text }) }] : [];
   });
 }
 
 /** A part of a line that stays, and what is drawn in place of the text before it. */
 interface KeptPart extends Columns {
   readonly separator: string;
+  /** Drawn instead of the separator if this part is the first. */
+  readonly lead?: string;
 }
+
+const valueColumns = (line: string, tag: NameValue): Columns => ({
+  start: findColumns(line, BEFORE_TAG_VALUE, tag)?.end ?? tag.start,
+  end: line[tag.end - 1] === '"' ? tag.end - 1 : tag.end,
+});
 
 /** Keeps the value of a tag. Of the host's own address that is only the port, so that half a window shows the values. */
 function keptOfTag(line: string, tag: NameValue): KeptPart[] {
-  const value = {
-    start: findColumns(line, BEFORE_TAG_VALUE, tag)?.end ?? tag.start,
-    end: line[tag.end - 1] === '"' ? tag.end - 1 : tag.end,
-  };
+  const value = valueColumns(line, tag);
   const port = findColumns(line, PORT, value);
   if (tag.name === 'LocalAddr') return [{ ...(port ?? value), separator: ' ' }];
   if (tag.name !== 'PeerAddr') return [{ ...value, separator: ' ' }];
@@ -105,7 +139,7 @@ function keptOfTag(line: string, tag: NameValue): KeptPart[] {
 }
 
 /** Dims a value that did not change, and adds the increase to a counter. */
-function markChange(pair: NameValue, previous: Sample | undefined): CompactSpan[] {
+function markChange(pair: NameValue, previous: Sample | undefined, layout: Layout): CompactSpan[] {
   const before = previous?.values.find(({ name }) => name === pair.name)?.value;
   if (!previous || before === undefined) return [];
   if (before === pair.value) return columnsOf(pair).map(({ start, end }) => ({ start, end, isDimmed: true }));
@@ -113,5 +147,5 @@ function markChange(pair: NameValue, previous: Sample | undefined): CompactSpan[
   if (!areCounts || !fieldOf(previous.measurement, pair.name)?.isCounter) return [];
   const increase = BigInt(pair.value) - BigInt(before);
   const { end } = pair.valueRange ?? pair;
-  return increase > 0n ? [{ start: end, end, text: `   (+${increase})` }] : [];
+  return increase > 0n ? [{ start: end, end, text: `${layout.beforeIncrease}(+${increase})` }] : [];
 }
