@@ -76,6 +76,18 @@ describe('the Files page', () => {
     );
   });
 
+  it('does not warn about a time zone that collected.txt names', async () => {
+    const manifest =
+      'log-lens collect 1\nhost: zk1\ndate: 2023-10-24T11:00:00+0800\nzone: Asia/Shanghai\nend\n';
+    const application = [1, 2, 3, 4, 5].map(
+      (minute) => `2023-10-24 10:0${minute}:00,000 INFO shop: Saved cart\n`,
+    );
+    const files = { ...SERVER_1, 'zk1/collected.txt': manifest, 'zk1/shop/shop.log': application.join('') };
+    const text = textOf(await pageOf(workspaceOf(files)));
+    assert.match(text, /shop\.log .*Asia\/Shanghai assumed/);
+    assert.doesNotMatch(text, /⚠/);
+  });
+
   it('marks a syslog that overlaps no server log, unless one time zone makes it fit', async () => {
     const withSyslog = async (text: string): Promise<string> =>
       textOf(await pageOf(workspaceOf({ ...SERVER_1, 'zk1/syslog': text })));

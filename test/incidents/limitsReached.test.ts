@@ -215,8 +215,8 @@ describe('limits of the analysis', () => {
     );
     const folder = new LogFolder({ ...short, 'zk-1/messages': varied });
     const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC']);
-    assert.match(out, /In common +The logs have too many different messages/);
-    assert.doesNotMatch(out, /Incomplete/);
+    assert.match(out, /3 times/);
+    assert.doesNotMatch(out, /In common|Incomplete/);
   });
 
   it('Correlate finds rare messages in a compressed log, also in a dense one', async () => {

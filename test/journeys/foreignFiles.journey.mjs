@@ -6,10 +6,23 @@ import { pack } from 'tar-stream';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { assertEventually, assertThroughout, eventually } from './eventually.mjs';
+import { readPanes } from './panes.mjs';
 
 export const name = 'Is not noticed in a project without ZooKeeper, and opens archives of its logs';
 
 const textFiles = ['snapshot.100000000', 'version-2/log.1', 'version-2/snapshot.123', 'gc.log'];
+
+/** Our default `editor.foldingImportsByDefault` for logs must fold neither its frames nor its imports. */
+const APPLICATION_LOG = [
+  '2026-03-02 10:00:00,000 ERROR [main] shop.Carts - Could not compile:',
+  'import shop.Cart;',
+  'import shop.Item;',
+  '2026-03-02 10:00:01,000 ERROR [main] shop.Carts - Could not save',
+  'java.io.IOException: closed',
+  '\tat shop.Carts.save(Carts.java:12)',
+  '\tat shop.Main.main(Main.java:4)',
+  '2026-03-02 10:00:02,000 INFO  [main] shop.Carts - Saved',
+];
 
 export default async (open) => {
   const folder = createLogFolder();
@@ -28,7 +41,20 @@ export default async (open) => {
       await assertEventually(async () =>
         assert.deepEqual(await page.locator('.tab .label-name').allInnerTexts(), [archive]),
       );
+      // A `.tar.gz` is checked in the background.
+      await assertThroughout(3_000, async () => {
+        assert.equal(await ourIcon.count(), 0);
+        assert.equal((await workbench.activeTab()).name, archive);
+      });
     }
+
+    await workbench.openFile('shop.log');
+    await workbench.waitForLanguageMode('Log');
+    await page.locator('.editor-instance .codicon-folding-expanded').waitFor({ state: 'attached' });
+    await assertThroughout(2_000, async () => {
+      const [{ lines }] = await readPanes(workbench);
+      assert.equal(lines.length, APPLICATION_LOG.length);
+    });
 
     for (const [file, language] of [
       ['hashes.md', 'Markdown'],
@@ -111,6 +137,7 @@ async function writeFolder(folder) {
   fs.mkdirSync(path.join(folder, 'version-2'));
   for (const file of textFiles) fs.writeFileSync(path.join(folder, file), `Notes in ${file}\n`);
   const others = {
+    'shop.log': APPLICATION_LOG.join('\n'),
     'todo.txt': 'Call the plumber\n',
     'hashes.md': '# FNV\n\n```c\nuint64_t hash = 0xcbf29ce484222325;\n```\n',
     'registry-gc.log': '2026-03-02 10:00:00 INFO marking blobs\n2026-03-02 10:00:09 INFO 12 blobs deleted\n',

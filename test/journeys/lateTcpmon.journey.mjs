@@ -53,9 +53,7 @@ const linesInView = (page) =>
       .sort((a, b) => a.top - b.top),
   );
 
-const CHART_HEIGHT = 62;
-
-/** The first incident is a network fault, so the heap chart is left out while it is selected. */
+/** No incident involves a pause, so the heap chart is left out, whether one is selected or not. */
 async function checkTimeline(workbench) {
   await workbench.runCommand('Show Timeline');
   const timeline = workbench.webview();
@@ -68,8 +66,8 @@ async function checkTimeline(workbench) {
   await announced('3 incidents among');
   await eventually(
     async () => (await heightAfter('0', '3 incidents among')) - (await heightAfter('n', 'Incident 1 of')),
-    (difference) => Math.round(difference) === CHART_HEIGHT,
-    'one chart less',
+    (difference) => Math.round(difference) === 0,
+    'the same charts',
   );
   await workbench.screenshot('timeline-network-fault');
 }

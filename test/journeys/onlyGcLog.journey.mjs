@@ -18,6 +18,9 @@ const APPLICATION_LOG = [
   '2026-03-02 10:00:01.120  INFO 4100 --- [           main] com.example.shop.Application : Started Application',
   '2026-03-02 10:00:31.480  WARN 4100 --- [nio-8080-exec-2] com.example.shop.Carts       : Session 0x1000a2b3c4d0001 expired for user 7',
   '2026-03-02 10:00:32.010  INFO 4100 --- [nio-8080-exec-3] com.example.shop.Carts       : Saved cart 12',
+  'java.io.IOException: closed',
+  '\tat com.example.shop.Carts.save(Carts.java:12)',
+  '\tat com.example.shop.Application.main(Application.java:4)',
 ];
 
 export default async (open) => {
@@ -44,6 +47,8 @@ export default async (open) => {
     await assertThroughout(3_000, async () => {
       await assertUnnoticed();
       assert.equal(await workbench.drawnLine(2), APPLICATION_LOG[1]);
+      // The language server runs here, and still no frame is folded.
+      assert.match((await workbench.drawnLine(6)) ?? '', /Application\.main/);
     });
 
     await workbench.openFile(path.join(samplesFolder, 'generated/zk-8-node-141/zookeeper.log'));

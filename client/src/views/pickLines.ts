@@ -5,6 +5,7 @@ import {
   displayText,
   formatSpan,
   isPacketLog,
+  isZoneMissing,
   layOutCorrelation,
   type ListedLine,
   type LogHits,
@@ -59,14 +60,13 @@ export const withAssumedZone = (
   [
     ...(pivot.uri === undefined ? [] : [{ ...pivot, uri: pivot.uri }]),
     ...logs.filter(
-      ({ uri, zone, landing }) =>
-        zone.assumed &&
+      ({ uri, landing }) =>
         uri !== pivot.uri &&
         landing !== 'unreadable' &&
         landing !== 'no-time' &&
         rows.some((row) => row.uri === uri),
     ),
-  ].filter(({ zone }) => zone.assumed);
+  ].filter(({ zone }) => isZoneMissing(zone));
 
 /** Splits the message of the row that stands in for a finding. What decides may be at its end. */
 export const wrappedMessage = (line: ListedLine): ReturnType<typeof wrapped> =>

@@ -1,10 +1,12 @@
-import { type Incident, isNetworkFault } from '#protocol';
+import { categoryOf, type Incident, type IncidentCause } from '#protocol';
 import { clientsIn } from './clients.ts';
 import { countBefore } from './counts.ts';
 import type { ChartModel, TimelineModel } from './model.ts';
 import { coveredFor, coversAll, isReadWhole } from './noData.ts';
 import type { RowTest } from './rows.ts';
 import { overlaps, type TimeSpan, withMargin } from './span.ts';
+
+const HEAP_CHART = 'heap-after-gc';
 
 /** The time range shown around an instant. */
 export const CONTEXT_MS = 60_000;
@@ -31,6 +33,27 @@ export function incidentInFocus(
   // Clamping a view may round its ends.
   return view.from >= from - 1 && view.to <= to + 1 ? incident : undefined;
 }
+
+/** Creates the test for the rows while no incident is selected. */
+export function rowsOfAllTime(model: TimelineModel): RowTest {
+  const causes = [...model.incidents.flatMap(causesOf), ...model.problems.map(({ cause }) => cause)];
+  const showsHeap = involvesHeap(causes, model, model);
+  return (kind, index) => kind !== 'chart' || showsHeap || model.charts[index]?.name !== HEAP_CHART;
+}
+
+const causesOf = ({ cause, outages }: Incident): Pick<IncidentCause, 'id'>[] => [
+  cause,
+  ...outages.flatMap(({ fault }) => fault ?? []),
+];
+
+/** Whether a cause is a pause or a lack of memory, or a GC paused a server within a span. */
+const involvesHeap = (
+  causes: readonly Pick<IncidentCause, 'id'>[],
+  span: TimeSpan,
+  { lanes }: TimelineModel,
+): boolean =>
+  causes.some((cause) => ['jvm-pause', 'memory'].includes(categoryOf(cause))) ||
+  lanes.some(({ still }) => still.some((pause) => pause.cause === 'gc' && overlaps(pause, span)));
 
 /** Creates the test for the rows that show something about an incident. Every server keeps its row. */
 export function rowsAbout(incident: Incident, model: TimelineModel): RowTest {
@@ -64,14 +87,10 @@ export function rowsAbout(incident: Incident, model: TimelineModel): RowTest {
 }
 
 /** A chart that lacks data stays, because leaving it out would read as "none". So does one that the user chose. */
-function isChartAbout(
-  chart: ChartModel,
-  { cause }: Incident,
-  span: TimeSpan,
-  { lanes }: TimelineModel,
-): boolean {
+function isChartAbout(chart: ChartModel, incident: Incident, span: TimeSpan, model: TimelineModel): boolean {
+  const { lanes } = model;
   if (chart.template !== undefined) return true;
-  if (chart.name === 'heap-after-gc' && isNetworkFault(cause)) return false;
+  if (chart.name === HEAP_CHART && !involvesHeap(causesOf(incident), span, model)) return false;
   if (!isReadWhole(chart) || !lanes.every((lane) => coversAll(coveredFor(chart, lane), span))) return true;
   // A level is drawn as a line from the value before the span to that after it.
   const isLevel = !chart.isSum && chart.name !== 'silent';

@@ -4,7 +4,7 @@ import type { Brush } from './brush.ts';
 import { orderCharts } from './chartOrder.ts';
 import { detailsAt, toleranceMs } from './details.ts';
 import { canvasContext, elementById, resize } from './elements.ts';
-import { CONTEXT_MS, incidentInFocus, rowsAbout, viewOfIncident } from './focus.ts';
+import { CONTEXT_MS, incidentInFocus, rowsAbout, rowsOfAllTime, viewOfIncident } from './focus.ts';
 import { summaryText } from './labels.ts';
 import { adjacentEvents } from './laneEvents.ts';
 import { AXIS_HEIGHT, type Viewport } from './layout.ts';
@@ -124,7 +124,10 @@ export class TimelinePage {
     this.#width = elementById('stage').clientWidth;
     this.#density = densityOf(this.model, this.#width);
     this.#focus = incidentInFocus(this.model, this.incident, this.view);
-    this.rows = rowsOf(this.model, this.#focus && rowsAbout(this.#focus, this.model));
+    this.rows = rowsOf(
+      this.model,
+      this.#focus ? rowsAbout(this.#focus, this.model) : rowsOfAllTime(this.model),
+    );
     for (const context of [this.#picture, this.#overlay]) resize(context, this.#width, bottomOf(this.rows));
     resize(this.#axis, this.#width, AXIS_HEIGHT);
     resize(this.#overview, this.#width, OVERVIEW_HEIGHT);

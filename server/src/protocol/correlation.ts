@@ -251,6 +251,8 @@ export interface LogTimeZone {
   name: string;
   reason: string;
   assumed: boolean;
+  /** Present if it is assumed because `collected.txt` names it as the time zone of the log's host. */
+  isCollected?: true;
   /** The uncertainty of all instants, in ms, if the log was dated from other sources. */
   plusMinusMs?: number;
 }

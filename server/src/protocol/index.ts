@@ -57,7 +57,7 @@ export { isRoleUnread, memberLabel, nodeLabel, roleLabel, displayText } from './
 export { findTimestamp, invalidTimeText, parseEnteredSpan } from './enteredTime.ts';
 export { type FoldedLogs, foldRotatedFiles } from './foldLogs.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';
-export { dayText, offsetText, zoneLabel } from './zoneTexts.ts';
+export { dayText, isZoneMissing, offsetText, zoneLabel } from './zoneTexts.ts';
 export { formatDelta, formatSpan, formatDuration } from './spans.ts';
 export type * from './methods.ts';
 export * from './page.ts';

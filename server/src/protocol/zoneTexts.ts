@@ -13,3 +13,7 @@ export function offsetText(minutes: number): string {
 /** The name of a time zone for display. A zero offset is called UTC, as in timestamps. */
 export const zoneLabel = (name: string): string =>
   name === '+00:00' ? 'UTC' : name.replace(/ \([\w:.-]+\)/g, '');
+
+/** Whether nothing names a time zone for a log or its host, so that the user is warned. */
+export const isZoneMissing = (zone: { readonly assumed: boolean; readonly isCollected?: true }): boolean =>
+  zone.assumed && !zone.isCollected;

@@ -98,5 +98,5 @@ export function collectedZone(log: LogFile): (ZoneSource & Pick<Clock, 'isFromHo
   const reason = assumed
     ? t('assumed, because {0} uses it', collection.host ?? MANIFEST_NAME)
     : t('from {0}', MANIFEST_NAME);
-  return { name, reason, assumed, isFromHost: true };
+  return { name, reason, assumed, ...(assumed && { isCollected: true }), isFromHost: true };
 }

@@ -1,6 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { incidentInFocus, rowsAbout, viewOfIncident } from '../../../client/src/webview/focus.ts';
+import {
+  incidentInFocus,
+  rowsAbout,
+  rowsOfAllTime,
+  viewOfIncident,
+} from '../../../client/src/webview/focus.ts';
 import { type ChartModel, decodeTimeline, type TimelineModel } from '../../../client/src/webview/model.ts';
 import { absenceTexts } from '../../../client/src/webview/noData.ts';
 import { rowsOf } from '../../../client/src/webview/rows.ts';
@@ -71,17 +76,26 @@ describe('the rows for a selected incident', () => {
   it('are every server, and the lanes that have something or lack the data', async () => {
     const { model, incident } = await modelOf();
     assert.equal(
-      namesOf(model, { ...incident, cause: { ...incident.cause, kind: 'jvm-pause' } }).join(' '),
+      namesOf(model, { ...incident, cause: { ...incident.cause, id: 'jvm-pause/gc' } }).join(' '),
       'incidents server server server heap-after-gc during uncovered',
     );
   });
 
-  it('lack the heap for a network fault', async () => {
+  it('have the heap only if a pause or memory is involved, also before one is selected', async () => {
     const { model, incident } = await modelOf();
-    assert.equal(
-      namesOf(model, { ...incident, cause: { ...incident.cause, kind: 'network' } }).join(' '),
-      'incidents server server server during uncovered',
-    );
+    const showsHeap = (id: string, cause: 'gc' | 'unknown'): boolean[] => {
+      const changed = { ...incident, outages: [], cause: { ...incident.cause, id } };
+      const still = [{ from: incident.from, to: incident.to, words: '', cause }];
+      const lanes = model.lanes.map((lane) => ({ ...lane, still }));
+      const timelineOfOne = { ...model, lanes, incidents: [changed], problems: [] };
+      return [rowsAbout(changed, timelineOfOne), rowsOfAllTime(timelineOfOne)].map((test) =>
+        test('chart', 0),
+      );
+    };
+    assert.deepEqual(showsHeap('network/packet-loss', 'unknown'), [false, false]);
+    assert.deepEqual(showsHeap('disk/slow-fsync', 'unknown'), [false, false]);
+    assert.deepEqual(showsHeap('memory/heap', 'unknown'), [true, true]);
+    assert.deepEqual(showsHeap('network/packet-loss', 'gc'), [true, true]);
   });
 
   it('are all rows again once the view shows another time', async () => {

@@ -36,14 +36,14 @@ const MIN_SLOW_PING_MS = 200;
 /**
  * Finds the messages that may come before the occurrences of an incident more often than in ordinary minutes.
  * Earlier logs in the list take priority. `skipped` are the logs that a limit left out, in whole or in part.
- * `gaveUp` is set if there are too many messages to compare. Rejects with the signal's reason.
+ * Rejects with the signal's reason.
  */
 export async function comparedMessages(
   logs: readonly DatedLog[],
   comparison: ComparedTimes,
   omissions: Omissions,
   { signal }: TaskControl,
-): Promise<{ messages: ComparedMessage[]; skipped: ReadonlySet<DatedLog>; gaveUp?: true }> {
+): Promise<{ messages: ComparedMessage[]; skipped: ReadonlySet<DatedLog> }> {
   const limit = maxCandidates(comparison);
   const skipped = new Set<DatedLog>();
   // With so few occurrences, no message could stand out from chance.
@@ -61,7 +61,7 @@ export async function comparedMessages(
         continue;
       addTo(candidates, identity, message);
       // With too many candidates nothing can be significant, whatever the other logs add.
-      if (++count > limit) return { messages: [], skipped, gaveUp: true };
+      if (++count > limit) return { messages: [], skipped: new Set() };
     }
   return { messages: [...candidates.values()].flat(), skipped };
 }

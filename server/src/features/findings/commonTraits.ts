@@ -53,7 +53,7 @@ export async function findCommonTraits(
   const starts = occurrences.map(({ from }) => from);
   const comparison = planComparison(starts, ensembleIncidents, cluster.span ?? { from: 0, to: 0 });
   const logs = comparableLogs([...cluster.logs, ...otherLogs], server, cluster);
-  const { messages, skipped, gaveUp } = await comparedMessages(logs, comparison, cluster.omissions, control);
+  const { messages, skipped } = await comparedMessages(logs, comparison, cluster.omissions, control);
   const evidence = new Set(
     occurrences.flatMap(({ lines }) => lines).map(({ uri, line }) => `${line} ${uri}`),
   );
@@ -98,12 +98,10 @@ export async function findCommonTraits(
     timeOfDayTrait(localStarts),
   ];
   const names = [...skipped].map(({ log, node }) => [node, nameOf(log)].filter(Boolean).join('/'));
-  return { traits: traits.filter((trait) => trait !== undefined), omitted: omissionText(gaveUp, names) };
+  return { traits: traits.filter((trait) => trait !== undefined), omitted: omissionText(names) };
 }
 
-function omissionText(gaveUp: boolean | undefined, skippedNames: readonly string[]): string | undefined {
-  if (gaveUp)
-    return t('The logs have too many different messages to find what so few occurrences have in common.');
+function omissionText(skippedNames: readonly string[]): string | undefined {
   if (skippedNames.length === 0) return undefined;
   return t(
     'These logs were too large or too many to search in full for what the occurrences have in common: {0}.',

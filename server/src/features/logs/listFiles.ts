@@ -114,7 +114,7 @@ async function describeTimes(dated: DatedLog): Promise<Partial<ListedFile>> {
 }
 
 const describeClock = ({
-  zone: { name, reason, assumed },
+  zone: { name, reason, assumed, isCollected },
   brief,
   offsetMs,
   doubt,
@@ -123,6 +123,7 @@ const describeClock = ({
     name,
     reason,
     assumed,
+    ...(isCollected && { isCollected }),
     brief: assumed ? t(doubt?.isFitted ? 'assumed, to fit the server logs' : 'assumed') : (brief ?? reason),
   },
   ...(offsetMs !== 0 && { offsetMs }),

@@ -5,7 +5,7 @@ import { cached } from '../../log/cached.ts';
 import { clockErrorNotes } from '../../log/clock.ts';
 import type { Span } from '../../log/instant.ts';
 import { addTo, listsBy, only } from '../../log/listsBy.ts';
-import { zoneLabel } from '../../protocol/zoneTexts.ts';
+import { isZoneMissing, zoneLabel } from '../../protocol/zoneTexts.ts';
 import { type TimeIndex, timeIndexOf } from '../../reading/indexing/timeIndex.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -70,7 +70,7 @@ export async function mergeSources(
   notes.push(...clockErrorNotes(logs.map(({ clock }) => clock)));
   notes.push(...(await timeNotes(snapshot)));
   const assumed = logs.filter(
-    ({ log, clock }) => clock.zone.assumed && !clock.doubt && log.dialect.timeBase === 'local',
+    ({ log, clock }) => isZoneMissing(clock.zone) && !clock.doubt && log.dialect.timeBase === 'local',
   );
   for (const [zone, inZone] of listsBy(assumed, ({ clock }) => zoneLabel(clock.zone.name))) {
     const single = only(inZone);

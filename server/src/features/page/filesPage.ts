@@ -3,7 +3,7 @@ import { fileOf } from '../../files/partAt.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { FileSelection, ListedFile } from '../../protocol/files.ts';
 import { PAGE_COMMANDS, type PageTarget } from '../../protocol/page.ts';
-import { zoneLabel } from '../../protocol/zoneTexts.ts';
+import { isZoneMissing, zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import {
   fileCount,
@@ -71,7 +71,9 @@ const doubtPhrase = (text: string): Phrase => ({ text: `⚠ ${text}`, isDoubt: t
 
 /** Returns a line for each assumed time zone, with links that correct all of its files at once. */
 function zoneLines(files: readonly ListedFile[], nameOf: NameOf): OutputBlock[] {
-  const assumed = files.filter(({ zone }) => zone?.assumed);
+  const assumed = files.filter(
+    ({ zone, suggestedZone }) => zone?.assumed && (isZoneMissing(zone) || suggestedZone !== undefined),
+  );
   const groups = listsBy(
     assumed,
     ({ zone, suggestedZone = '' }) => `${zoneLabel(zone?.name ?? '')}\n${suggestedZone}`,
@@ -117,7 +119,7 @@ function zoneCell({ use, zone, files }: FileRow): Cell {
   const link = commandLink(PAGE_COMMANDS.setClock, selectionOf(files));
   return linkedText(
     { text: zoneLabel(zone.name), link, tooltip: zone.reason },
-    { text: zone.brief, tooltip: zone.reason, isDoubt: zone.assumed },
+    { text: zone.brief, tooltip: zone.reason, isDoubt: isZoneMissing(zone) },
   );
 }
 

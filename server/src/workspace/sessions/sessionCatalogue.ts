@@ -6,6 +6,7 @@ import { instant } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import { SessionIds } from '../../passes/sessionIds.ts';
 import type { DatedLine, SessionTable } from '../../passes/sessionTable.ts';
+import { isZoneMissing } from '../../protocol/zoneTexts.ts';
 import { clientLogsByUri } from '../clients/clientLog.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { HostBoot } from './hostBoots.ts';
@@ -88,7 +89,8 @@ export class SessionCatalogue {
   /** Logs whose time zone is only assumed, so that their times may be off by hours. */
   get logsWithAssumedZone(): readonly Pick<DatedTable, 'log' | 'clock'>[] {
     return this.#tables.filter(
-      ({ clock, log, table }) => clock.zone.assumed && (!log.dialect.clients || table.ids.all.length > 0),
+      ({ clock, log, table }) =>
+        isZoneMissing(clock.zone) && (!log.dialect.clients || table.ids.all.length > 0),
     );
   }
 
