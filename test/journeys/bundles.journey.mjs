@@ -122,11 +122,17 @@ async function checkForwardedArchives(open, folder) {
   // A capture shows the time of the logs, and its remarks are in view.
   await workbench.runCommand('View: Toggle Panel Visibility');
   await workbench.clickTreeRow('Log Bundles', 'root');
-  await eventually(() => workbench.tree('Log Bundles'), (rows) => rows.some(({ label }) => label.includes('.pcap')), 'the capture');
+  await eventually(
+    () => workbench.tree('Log Bundles'),
+    (rows) => rows.some(({ label }) => label.includes('.pcap')),
+    'the capture',
+  );
   await workbench.clickTreeRow('Log Bundles', 'tcpdump-trace-270104-130545.pcap0');
   await workbench.waitForLanguageMode('Packet Capture');
   await workbench.goToLine(3588);
-  await assertEventually(async () => assert.match((await workbench.drawnLine(3588)) ?? '', /^13:06:3\d\.\d{6} 10\.253\./));
+  await assertEventually(async () =>
+    assert.match((await workbench.drawnLine(3588)) ?? '', /^13:06:3\d\.\d{6} 10\.253\./),
+  );
   await eventually(() => workbench.isReadable('retransmission', 0), Boolean, 'a retransmission in view');
   await workbench.screenshot('capture-in-local-time');
 }

@@ -23,7 +23,10 @@ export class CompactStyles implements vscode.Disposable {
   draw(editor: vscode.TextEditor, ranges: readonly CompactRange[]): void {
     const hidden = ranges.filter(isHidden);
     editor.setDecorations(this.#hidden, hidden.map(toRange));
-    editor.setDecorations(this.#hovers, hidden.flatMap((range) => hoverOn(range, editor.document)));
+    editor.setDecorations(
+      this.#hovers,
+      hidden.flatMap((range) => hoverOn(range, editor.document)),
+    );
     editor.setDecorations(this.#dimmed, ranges.filter(({ isDimmed }) => isDimmed).map(toRange));
     editor.setDecorations(this.#added, ranges.flatMap(addedText));
   }
