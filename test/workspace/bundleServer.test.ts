@@ -65,6 +65,7 @@ describe('an archive opened in an editor', () => {
       const collected = await packed(...logs, 'db1/collected.txt');
       assert.equal(await isCollected(collected), true);
       assert.equal(await isCollected(collected.subarray(0, collected.length / 2)), false);
+      assert.equal(await isCollected(await packed('db1/jvm-7036.args', ...logs)), true);
       assert.equal(await isCollected(await packed(...logs)), false);
       assert.equal(await isCollected(await packed('src/main.c', 'db1/collected.txt')), false);
       assert.equal(await isCollected(Buffer.from('Not found')), false);

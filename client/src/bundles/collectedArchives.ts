@@ -18,11 +18,10 @@ export function openCollectedArchives(
   onError: (error: unknown) => void,
 ): vscode.Disposable {
   const checkedTabs = new WeakSet<vscode.Tab>();
-  const isCollected = (uri: vscode.Uri): Promise<boolean | undefined> => {
+  const isCollected = async (uri: vscode.Uri): Promise<boolean | undefined> => {
     const params: BundleParams = { uri: uri.toString() };
-    return server.started
-      ? server.requestIfRunning(bundleRequests.isCollected, params)
-      : server.requestUnnoticed(bundleRequests.isCollected, params);
+    const unnoticed = await server.requestUnnoticed<boolean>(bundleRequests.isCollected, params);
+    return unnoticed ?? server.requestIfRunning(bundleRequests.isCollected, params);
   };
   const open = async (uri: vscode.Uri): Promise<void> => {
     if (!(await isCollected(uri)) || !shownTabOf(uri)) return;
@@ -42,7 +41,10 @@ export function openCollectedArchives(
       const uri = activeTab && archiveIn(activeTab);
       if (!uri || checkedTabs.has(activeTab)) continue;
       checkedTabs.add(activeTab);
-      open(uri).catch(onError);
+      open(uri)
+        .catch(onError)
+        // A tab that was left meanwhile is checked again when the user returns.
+        .finally(() => shownTabOf(uri) ?? checkedTabs.delete(activeTab));
     }
   };
   checkTabs();

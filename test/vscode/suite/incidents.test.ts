@@ -43,7 +43,7 @@ describe('Incidents', function () {
     );
     assert.equal(pause?.message, 'Full GC 12.9 s · server 8');
     assert.ok(
-      pause?.relatedInformation?.some(({ message }) =>
+      pause.relatedInformation?.some(({ message }) =>
         /^server 9 · .*timed out waiting for server 8/.test(message),
       ),
     );

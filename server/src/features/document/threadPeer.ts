@@ -12,7 +12,7 @@ const LEARNER_THREAD = /^(?:LearnerHandler|Sender)-[^/]{0,255}\/([^/]{1,80})$/;
 const ELECTION_THREAD = /^(?:Send|Recv)Worker:(\d{1,10})$/;
 const LOOPBACK = /^(?:127\.|(?:0:){7}1$)/;
 /** The id of another server in a message: `sid: 5`, or `for id 5`. A server calls its own `my id = 3`. */
-const PEER_ID = /\b(?:sid|id|server):? ?(\d{1,10})\b/gi;
+const PEER_ID = /\b(?:sid|id|server|learner):? ?(\d{1,10})\b/gi;
 
 export const mayHavePeerThread = (line: string): boolean =>
   /LearnerHandler-|Sender-|(?:Send|Recv)Worker:/.test(line);

@@ -8,6 +8,8 @@ import { MANIFEST_NAME } from '../../zookeeper/collection.ts';
 const FILE = '0';
 /** The header after this one has the start of the same name. */
 const LONG_NAME = 'L';
+/** The first file of a host with a running server. The manifest is the last, perhaps after gigabytes. */
+const JVM_ARGUMENTS = /^jvm-\d{1,10}\.args$/;
 
 /**
  * Whether a `.tar.gz` is laid out as `log-lens collect` writes it: only files, all in one folder, with its manifest.
@@ -21,7 +23,8 @@ export async function isCollectedArchive(source: ByteSource, signal?: AbortSigna
       if (type === LONG_NAME) continue;
       host ??= name.slice(0, name.indexOf('/'));
       if (type !== FILE || !name.startsWith(`${host}/`)) return false;
-      if (name === `${host}/${MANIFEST_NAME}`) return true;
+      const path = name.slice(host.length + 1);
+      if (path === MANIFEST_NAME || JVM_ARGUMENTS.test(path)) return true;
     }
   } catch (error) {
     if (!(error instanceof Damaged || error instanceof LimitReached)) throw error;

@@ -13,7 +13,7 @@ export type LearnerAt = (endpoint: Endpoint) => number | undefined;
  * a health check may run there too. Until the ensemble is known, only the ends of this file are read.
  */
 export async function findLearners(log: LogFile, ensemble: Ensemble | undefined): Promise<LearnerAt> {
-  const parts = log.parts?.filter(({ dialect }) => dialect.catalogue) ?? [log];
+  const parts = (log.parts ?? [log]).filter(({ dialect }) => dialect.catalogue);
   const ownFacts = await Promise.all(parts.map((part) => factsAtEnds(part)));
   const serverLogs = parts.flatMap(({ uri }) => ensemble?.memberOf(uri)?.node.logs ?? []);
   const serverFacts = serverLogs.flatMap(({ uri }) => ensemble?.roster.factsByLog.get(uri) ?? []);
