@@ -105,7 +105,7 @@ async function checkJumpBelow(open, folder) {
 
   await checkServers(workbench);
 
-  // Packet times are in UTC. The status bar also shows them in the time zone of the logs.
+  // The text of a packet has UTC. The status bar also shows its time in the time zone of the logs.
   await workbench.chooseFile(path.join(workbench.folder, 'zk-4/capture/quorum.pcap'));
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('quorum.pcap ('), 'the packets');
   await workbench.goToLine(1477);

@@ -252,7 +252,7 @@ async function checkSliceAndClient(workbench) {
   const before = { tabs: await tabNames(), places: await firstLines(workbench) };
 
   await correlate(workbench, /Server 4 paused/);
-  await waitUntilReadable(workbench, '09:49:4', 1);
+  await assertEventually(async () => assert.match((await workbench.textsBeforeLines(1)).join(), /17:49:4/));
   await waitUntilReadable(workbench, '17:49:4', 2);
   await assertEventually(async () => {
     const [own, capture] = await readPanes(workbench);
