@@ -70,6 +70,31 @@ describe('reading a collection', () => {
     assert.deepEqual(await namesIn(files), ['one', 'two']);
   });
 
+  it('keeps a stopped server apart from the running one', async () => {
+    const logs = {
+      'srv/one/zookeeper.log': sample('zk-4/zookeeper.log'),
+      'srv/two/zookeeper.log': sample('zk-5/zookeeper.log'),
+    };
+    const fields = 'server-process: 7\nserver-config: /srv/one/zoo.cfg\nserver-config: /srv/two/zoo.cfg\n';
+    assert.deepEqual(await namesIn({ 'a.tar.gz': await archive('birch', logs, fields) }), ['one', 'two']);
+  });
+
+  const inJournal = sample('zk-5/zookeeper.log').replaceAll(
+    /^(\d{4}-\d\d-\d\d).(\d\d:\d\d:\d\d).*/gm,
+    '$1T$2.000000+0800 birch zkServer.sh[7]: $&',
+  );
+  for (const [title, files, isNamed] of [
+    ["beside another server's log", LEADER, true],
+    ['beside a GC log', GC_LOG, true],
+    ['unless the journal has its lines', { 'journal.log': inJournal }, false],
+    ['unless its log was added', { 'opt/added/zookeeper.log': sample('zk-5/zookeeper.log') }, false],
+  ] as const)
+    it(`names a server without a log ${title}`, async () => {
+      const fields = `${IN_SHANGHAI}other-folder: /opt/added\ngap: no-server-log /srv/two/zoo.cfg\n`;
+      const text = await answer({ 'a.tar.gz': await archive('birch', files, fields) }, 'incidents');
+      assert.equal(/birch: No recent log file .* \/srv\/two\/zoo\.cfg/.test(text), isNamed, text);
+    });
+
   for (const [title, fields, files, expected] of [
     ["the host's, as an assumption", IN_SHANGHAI, {}, /Asia\/Shanghai.*assumed, because birch uses it/],
     [

@@ -8,6 +8,8 @@ import { sleep, waitUntil } from '../wait.mjs';
 import { Workload } from '../workload.mjs';
 import { captureChecks } from './captureChecks.mjs';
 import { fileChecks } from './fileChecks.mjs';
+import { knownParts } from './knownParts.mjs';
+import { serverChecks } from './serverChecks.mjs';
 
 export const PACKAGES = ['openssh-server', 'sudo', 'iptables', 'rsyslog', 'tcpdump'];
 
@@ -62,6 +64,8 @@ export const checks = {
 
   ...captureChecks,
   ...fileChecks,
+  'known-parts': knownParts,
+  ...serverChecks,
 
   async 'no-sudo'(operator, ensemble) {
     await ensemble.server(1).runOrThrow(`chmod 700 ${LOGS}`);

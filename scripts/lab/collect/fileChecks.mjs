@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { everyFile } from './everyFile.mjs';
-import { gapsIn, membersWith, readMembers } from './members.mjs';
+import { gapsIn, readMembers } from './members.mjs';
 
-function writeFiles(server, folder, names, text) {
+/** Writes the same text into each file. */
+export function writeFiles(server, folder, names, text) {
   for (const name of names) {
     mkdirSync(dirname(server.path(`${folder}/${name}`)), { recursive: true });
     server.write(`${folder}/${name}`, text);
@@ -13,7 +14,7 @@ function writeFiles(server, folder, names, text) {
 }
 
 /** Asserts that an archive has exactly these files of a folder, and nothing that is marked. */
-async function assertTaken(operator, archive, folder, names) {
+export async function assertTaken(operator, archive, folder, names) {
   const members = (await operator.output(`tar -tzf ${archive}`)).split('\n');
   const taken = members.flatMap((member) => member.split(`${folder}/`)[1] ?? []);
   assert.deepEqual(taken.sort(), names.toSorted());
@@ -87,6 +88,26 @@ export const fileChecks = {
     await assertTaken(operator, 'rotations/zk2.tar.gz', '/srv/search', logs);
   },
 
+  async 'dated-client'(operator, ensemble) {
+    const server = ensemble.server(2);
+    const logs = [
+      '2024-02/pay.2024-02-01.log',
+      '2024-01/pay.2024-01-31.log',
+      'gc-pid7-2024-02-01_03-00-00.log',
+      'gc-pid5-2024-01-30_09-00-00.log',
+    ];
+    writeFiles(server, '/srv/pay/logs', logs, 'a line\n');
+    writeFiles(server, '/srv/pay/logs', ['2024-01/pay.2024-01-31.csv', 'jobs/payroll.log'], 'tulip\n');
+    const files = `3>>${logs[0]} 4>>${logs[2]} 5<>/dev/tcp/127.0.0.1/2181`;
+    const pid = await server.runOrThrow(
+      `cd /srv/pay/logs; perl -e 'sleep 60' ${files} &>/dev/null & echo $!`,
+    );
+    const out = await operator.output('log-lens collect zk2 --sudo --output dated');
+    await server.run(`kill ${pid}`);
+    assert.match(out, /payroll\.log, which other programs .* --add \/srv\/pay\/logs\/jobs\n/);
+    await assertTaken(operator, 'dated/zk2.tar.gz', '/srv/pay/logs', logs);
+  },
+
   async 'open-files'(operator, ensemble) {
     const server = ensemble.server(2);
     writeFiles(server, '/srv/mail', ['logs/app.json'], '{"message":"a line"}\n');
@@ -128,33 +149,6 @@ export const fileChecks = {
         'znodes log.5.xz',
       ],
     );
-  },
-
-  async masks(operator, ensemble) {
-    const server = ensemble.server(2);
-    const configuration = [
-      '<url>https://hooks.example.test/services/tulip</url>',
-      '<webhookUri>chat.example.test/tulip</webhookUri>',
-      '<name>Authorization</name>\n<value>tulip</value>',
-      '<Property name="X-Auth" value="Bearer tulip"/>',
-      '<pattern>%d %m%n</pattern>',
-    ];
-    writeFiles(server, '/srv/masked', ['logback.xml'], `${configuration.join('\n')}\n`);
-    const words = [
-      '-Dlogback.configurationFile=/srv/masked/logback.xml',
-      "'-Dotel.exporter.otlp.headers=Authorization=Splunk tulip'",
-      '-Dalerts.url=https://chat.example.test/hooks/tulip',
-      'org.apache.zookeeper.server.quorum.QuorumPeerMain',
-    ].join(' ');
-    const pid = await server.runOrThrow(
-      `(exec -a java perl -e 'sleep 60' -- ${words}) &>/dev/null & echo $!`,
-    );
-    await operator.output('log-lens collect zk2 --sudo --output masks');
-    await server.run(`kill ${pid}`);
-    const members = readMembers(operator, 'masks/zk2.tar.gz');
-    assert.deepEqual(membersWith(members, 'tulip'), []);
-    assert.match(members.get('/srv/masked/logback.xml'), /hooks\.example\.test\/\*\*\*<[^]*%d %m%n/);
-    assert.match(members.get(`/jvm-${pid}.args`), /chat\.example\.test\/\*\*\*\n/);
   },
 
   'every-file': everyFile,

@@ -6,7 +6,7 @@
 # It writes no file, and never runs what it finds. Its only connections send "srvr" and "mntr" to this
 # host's ZooKeeper. From a folder it takes only what is named like evidence, and a log only if it is text.
 # It takes znodes, and captures that may hold them, only with --data.
-# It masks passwords in ZooKeeper's configuration and JVM arguments. LOGS AND ADDED FILES MAY HOLD SECRETS.
+# Of configurations, JVM arguments and crash reports it copies only known parts. LOGS AND ADDED FILES MAY HOLD SECRETS.
 # The last member, collected.txt, lists what is missing. Without it, the archive is incomplete.
 # To review it, read "write_archive" at the end, and part 2. Every file passes through "add_file" there.
 
@@ -40,6 +40,7 @@ recent_among() { for each in $1; do list_recent "$(readlink -f "${each%/*}/")/${
 # is_new succeeds once for each text.
 was_seen() { case $seen in *"$NL$1$NL"*) ;; *) false ;; esac }
 is_new() { ! was_seen "$1" && seen=$seen$1$NL; }
+unseen() { for each in $1; do [ ! -f "$each" ] || was_seen "$(inode "$each")" || printf '%s\n' "$each"; done; }
 
 # KEY VALUE, and KIND [SUBJECT]. They note what was found and what is missing, for collected.txt.
 fact() { is_new "fact $*" && facts="$facts$1: $2$NL"; }
@@ -109,6 +110,30 @@ BINARY_NAME="(\.(pcap|pcapng|cap)|/tcpmon-dataf)$ENDING"
 SECRET_NAME='(\.(jks|jceks|p12|pfx|pem|key|env)|_key|shadow-?|[eE]nv\.sh|/core)$'
 SECRET_NAME=$SECRET_NAME'|(/id_|/krb5cc|/environ|/core\.[0-9]|\.hprof|([kK]ey|[tT]rust)[sS]tore|keytab|[jJ][aA][aA][sS])[^/]*$'
 
+# Outside logs, only these are copied. Each word is a pattern. First, ZooKeeper's keys without passwords and digests.
+KNOWN_KEYS='(server|group|weight|authProvider)\.[0-9]+ version serverId data(Log)?Dir dynamicConfigFile oraclePath tickTime
+  (init|sync|globalOutstanding|connectToLearnerMaster)Limit (client|secureClient|observerMaster)Port(Address|ListenBacklog)?
+  max(Client)?Cnxns (min|max)SessionTimeout peerType leaderServes election(Alg|PortBindRetry) cnxTimeout serverCnxnFactory
+  quorum(CnxnTimeoutMs|ListenOnAllIPs) (standalone|reconfig|sync|extendedTypes|localSessions(Upgrading)?)Enabled skipACL
+  autopurge\.(purgeInterval|snapRetainCount) (snap|commitLog)Count (snap|txnLog)SizeLimitInKb preAllocSize forceSync
+  fsync\.warningthresholdms snapshot\.(trust\.empty|compression\.method) 4lw\.commands\.whitelist (t|clientT)cpKeepAlive
+  admin\.(enableServer|serverAddress|serverPort|idleTimeout) (admin\.|client\.)?portUnification sslQuorum(ReloadCertFiles)?
+  ssl\.(quorum\.)?((key|trust)Store\.(location|type)|protocol|enabledProtocols|ciphersuites|clientAuth|hostnameVerification)
+  ssl\.(quorum\.)?allowReverseDnsLookup quorum\.auth\.(enableSasl|(learner|server)RequireSasl|kerberos\.servicePrincipal)
+  enforce\.auth\.(enabled|schemes) sessionRequireClientSASLAuth kerberos\.remove(Host|Realm)FromPrincipal jute\.maxbuffer
+  multiAddress\.(enabled|reachabilityCheck(Enabled|TimeoutMs)) metricsProvider\.(className|httpHost|httpPort) fips-mode
+  jvm\.pause\.(monitor|(info|warn)-threshold\.ms|sleep\.time\.ms) (readonlymode|digest)\.enabled audit\.enable enforceQuota
+  max(Response|GetChildrenResponse)CacheSize max(BatchSize|WriteQueuePollTime|Concurrent(Snap|Diff)Syncs|TimeToWaitForEpoch)
+  request(Throttle(Limit|StallTime|DropStale)|Stale(Latency|Connection)Check) largeRequest(MaxBytes|Threshold) flushDelay
+  connection(MaxTokens|TokenFill(Time|Count)|FreezeTime|Drop(In|De)crease|DecreaseRatio) outstandingHandshake\.limit
+  (leader|learner)\.(closeSocketAsync|asyncSending) fastleader\.(min|max)NotificationInterval observer\.(reconnect|election\.)DelayMs'
+KNOWN_ARGUMENTS='(/[^=:]*/)?java -(server|cp|classpath|jar|verbose:gc) -X(m[nsx]|ss)[0-9]+[kKmMgG]? -Xlog(gc)?:.* -D[A-Za-z0-9_.-]+
+  -XX:([+-][A-Za-z0-9]+|[A-Za-z0-9]+=[0-9.]+[kKmMgG]?|ErrorFile=.*) -Dlog(4j2?|back)\.configuration(File)?=(file:)?[^:]*
+  -D(zookeeper\.(log\.dir|log\.file|root\.logger)|kafka\.logs\.dir|user\.timezone|jute\.maxbuffer)=.*'
+ARGUMENT_LINES='Command.Line: jvm_args: java_command: 1CICMDLINE 2CIUSERARG'
+KNOWN_CRASH_LINES='-----+..?([A-Z].)+.?-----+$ (Host|[Tt]ime|elapsed.time|siginfo|rlimit[^:]*|Memory|vm_info): Current.thread
+  [0-9](SECTION|TI|XM|XE|LK|ST|CIJAVAVERSION)'
+
 # FILE. Prints it decompressed. gzip -t refuses a zip archive with several files.
 unpack() {
   magic=$(od -An -N3 -tx1 "$1")
@@ -122,7 +147,7 @@ unpack() {
   esac <"$1"
 }
 
-# FILE. Judges its first 8 KiB, decompressed: znodes, secret, not-text or text. \002 stands for any binary byte.
+# FILE. Judges its first 8 KiB, decompressed: znodes, secret, not-text, crash or text. \002 stands for any binary byte.
 # Text has none in its first line, and few later. Truncating an open log leaves zeros before it, and UTF-16 is text.
 content_of() {
   { unpack "$1" || printf '\002'; } | head -c 8192 | tr '\000-\006\016-\032\034-\037' '\002' | awk '
@@ -133,19 +158,64 @@ content_of() {
       if (match($0, /^\002+/) && RLENGTH >= 16) $0 = substr($0, RLENGTH + 1)
       is_binary = /\002/
     }
+    NR == 1 && /^#$/, /^[^#]/ { is_crash = /^-+ +(S U M M A R Y|T H R E A D) / }
+    NR <= 2 && /^0SECTION / { is_crash = 1 }
     { bytes += length($0) + 1; binary_runs += gsub(/\002+/, "") }
     /^-----BEGIN .*PRIVATE KEY|^[a-zA-Z0-9 \t.{]*LoginModule[ \t]+required/ { is_secret = 1 }
     END {
       if (is_data) print "znodes"
       else if (is_secret) print "secret"
       else if (!is_utf16 && (is_binary || binary_runs > bytes / 50)) print "not-text"
-      else print "text"
+      else print (is_crash ? "crash" : "text")
     }'
 }
 
-# Cuts each line after the name of a secret, and each web address after its host. Drops a crash report's environment.
+# KIND. Prints the known parts of "settings", of "arguments" or of a "crash" report. Of others, at most the name stays.
+keep_known() {
+  export KNOWN_KEYS KNOWN_ARGUMENTS ARGUMENT_LINES KNOWN_CRASH_LINES SERVER_CLASS
+  awk -v kind="$1" '
+    function any(list) { list = ENVIRON[list]; gsub(/[ \n]+/, "|", list); return "(" list ")" }
+    function name(text) { return match(text, /^ *(-XX:)?[A-Za-z0-9_.-]+ *[=:][^=]/) ? substr(text, 1, RLENGTH - 1) "***" : "" }
+    function argument(word, previous) {
+      if (word ~ known_argument || (previous ~ before_name && word ~ /^[^-][^=:]*$/)) return word
+      return word ~ /^-/ && name(word) ? name(word) : "***"
+    }
+    BEGIN {
+      known_setting = "^[^!-~]*" any("KNOWN_KEYS") "[ \t=:]"
+      known_argument = "^(" any("KNOWN_ARGUMENTS") "|" any("SERVER_CLASS") "|-Dzookeeper[.]" any("KNOWN_KEYS") "=.*)$"
+      before_name = "^(java_command:|" any("SERVER_CLASS") ")$"
+    }
+    { sub(/\r.*/, "") }
+    kind == "arguments" { print argument($0, last) }
+    kind == "settings" { if (last ~ /^[ \t]*([^#! \t].*)?\\$/) print ""; else print ($0 ~ known_setting ? $0 : name($0)) }
+    { last = $0 }
+    kind != "crash" { next }
+    $0 ~ ("^" any("ARGUMENT_LINES")) {
+      for (i = NF; i > 1 + /^Command/; i--) $i = argument($i, $(i - 1))
+      print
+    }
+    /^#/ && NR == ++header_lines { print (/"/ ? "#" : $0) } # It quotes commands.
+    /^((Native|Java) frames|Java Threads|Heap):/, /^$/ { print; next }
+    $0 ~ ("^" any("KNOWN_CRASH_LINES"))'
+}
+
+# Prints the line patterns and the paths of a logging configuration in any syntax, as properties.
+keep_logging() {
+  key='[A-Za-z0-9_.-]+ *[=:] *' braces='[{][^{}"<]*[}]' message='%[-.0-9]*m'
+  text="([^\"'<>{}#]|$braces)" to_value="(\" +value)?[\"']? *[=:>][ \"']*"
+  property="^[[:space:]]*[a-z0-9]+\.$key([^\"' ].*)?%d.*$message.*"
+  element=">[^<>]*%d[^<]*${message}[^<]*</"
+  quoted="$text*%d($text|[>#])*$message$text*"
+  path="\b([fF]ile([nN]ame)?(Pattern)?|zookeeper\.log\.(dir|file))$to_value([^\"'<>{}#,;:@&?=]|$braces)+"
+  echo '# Only the line patterns and paths were copied.'
+  grep -vE '^[[:space:]]*(#|//)' | grep -oE "$property|$element|$quoted|$path" | sed -nr "
+    /%d.*$message/ { s/^[[:space:]]*(>|$key)?/pattern=/; s,</\$,,; s/%n.*/%n/; p; d; }
+    s/^([A-Za-z.]+)$to_value(.*(\/|\.log))/\1=\3/p"
+}
+
+# For files that the user adds. Cuts each line after the name of a secret, and each web address after its host.
 mask() {
-  tr -d '\000' | sed -r 's,://[^/ ]*@,://***@,g; s,(https?\\?://[^/?"< ]*)[/?][^"< ]+,\1/***,g; s,(Bearer|Basic) [^"<]+,\1 ***,' |
+  sed -r 's,://[^/ ]*@,://***@,g; s,(https?\\?://[^/?"< ]*)[/?][^"< ]+,\1/***,g; s,(Bearer|Basic) [^"<]+,\1 ***,' |
     awk '
     continues { continues = /\\\r?$/; next }
     /^Environment Variables:/, /^$/ { next }
@@ -159,32 +229,41 @@ mask() {
 # VERDICT PATHS. Every file that is found is noted. Unless it is also noted as "taken", list_gaps reports it.
 note() { [ -z "$2" ] || notes=$notes$(printf '%s\n' "$2" | sed "s/^/$1 /")$NL; }
 
-# ALLOWED PATH [NAME]. ALLOWED is "text" or "any". A link is judged by its own name and by that of its target.
+# KIND PATH [NAME]. KIND is "text", "settings", "logging" or "any". A link is judged by its own name and by its target's.
 add_file() {
+  [ "$1" != text ] || found=$found$2$NL
   if ! can_read "$2" || [ ! -f "$2" ] || [ ! -s "$2" ] || was_seen "$(inode "$2")"; then
     note taken "$2" # It has a gap of its own, has no content, or is in the archive.
     return 1
   fi
-  target=${3:-$(readlink -f "$2")} content=$(content_of "$2")
+  target=${3:-$(readlink -f "$2")} content=$(content_of "$2") kind=$1
   case $target in */version-2*/*) content=znodes ;; esac
   matches "$2$NL$target" "$SECRET_NAME" && content=secret
   case $content:$1:$wants_data in
-    text:* | not-text:any:* | znodes:*:true) note taken "$2$NL$target" && is_new "$(inode "$2")" ;;
+    text:* | crash:* | not-text:any:* | znodes:*:true) note taken "$2$NL$target" && is_new "$(inode "$2")" ;;
     *) note "$content" "$2" && return 1 ;;
   esac
-  case $content:${2##*/}/${target##*/}/ in
-    not-text:* | znodes:*) ;;
+  case $content:${2##*/}/${target##*/} in crash:* | *hs_err* | *[:/]javacore*) kind=crash ;; esac
+  was_seen "named $(inode "$2")" && kind=named
+  case $content:$kind:${2##*/}/${target##*/}/ in
+    not-text:* | znodes:*) copy_input "$target" <"$2" ;;
+    *:settings:* | *:crash:*) copy_through "$2" keep_known "$kind" ;;
+    *:logging:*) copy_through "$2" keep_logging ;;
     *hs_err* | *.cfg[./]* | *.conf/* | *.properties[./]* | *.xml/* | *.yml/* | *.yaml/* | *.conf[.-][0-9]* | *.*ml[.-][0-9]*)
-      write_text "$(printf '%s\n' "$target" | sed -r 's/\.(gz|bz2|xz|zst|zip)$//')" "$(unpack "$2" | mask)" "$(stat -Lc %Y "$2")"
-      return ;;
-  esac
-  copy_input "$target" <"$2" || gap failed "$target"
+      copy_through "$2" mask ;;
+    *) copy_input "$target" <"$2" ;;
+  esac || gap failed "$target"
+}
+
+# FILE FILTER...
+copy_through() {
+  filtered=$(unpack "$1" | tr -d '\000' | { shift && "$@"; })
+  write_text "$(printf '%s\n' "$target" | sed -r 's/\.(gz|bz2|xz|zst|zip)$//')" "$filtered" "$(stat -Lc %Y "$1")"
 }
 
 # NAME. It measures the open file, because the log may be rotated at any moment.
 copy_input() {
   measured=$(stat -Lc '%s %Y' /proc/self/fd/0) || return
-  logs=$((logs + 1))
   $is_server_done && fact other-folder "${1%/*}"
   write_member "$1" "${measured% *}" "${measured#* }" cat
 }
@@ -238,13 +317,16 @@ note_tree() {
   note link "$(for link in $(list "$1" -type l); do [ -d "$link" ] && printf '%s\n' "$link"; done)"
 }
 
-# Prints the recent files that are named after a log: a.log.1, a-20240131, old/a-1.log.gz, or gc-7.log for gc-%p.log.
+# Prints the recent files that are named after a log: a.log.1, old/a-1.log.gz, 2024-01/a.log, or gc-7.log for gc-%p.log.
 list_related() {
   base=$(printf '%s\n' "${1##*/}" | sed 's/[][*?\\]/\\&/g')
-  stem=$(printf '%s\n' "$base" | sed 's/\.log.*//; s/[._-]*%.*//')
-  for place in "${1%/*}/" $(list "${1%/*}/" -maxdepth 1 \( -name 'archive*' -o -name old \)); do
-    list_recent "$(readlink -f "$place")" -maxdepth 1 \( -name "${base}[!a-z]*" -o -name "$stem.log*" \
-      -o -name "${stem}[._-][0-9]*.log*" -o -name "${stem}[._-]pid[0-9]*" \)
+  stem=$(printf '%s\n' "$base" | sed -r '/\.(log|out)/ { s/[._-]*20[0-9]{2}[._-]?[01][0-9].*//; s/gc[._-](pid)?[0-9].*/gc/; }
+    s/\.log.*//; s/[._-]*%.*//')
+  top=$(printf '%s\n' "${1%/*}" | sed -r 's,/20[0-9]{2}[0-9/._-]*$,,') year='20[0-9][0-9]*'
+  places=$(set +f && printf '%s/\n' "${1%/*}" "$top" "$top"/archive* "$top/old" "$top"/20[0-9][0-9]* "$top"/20[0-9][0-9]/[0-9]*)
+  for place in $(printf '%s\n' "$places" | sort -u); do
+    [ -d "$place" ] && list_recent "$(readlink -f "$place")" -maxdepth 1 \( -name "${base}[!a-z]*" -o -name "$stem.log*" \
+      -o -name "$stem$year" -o -name "${stem}[._-]$year" -o -name "${stem}[._-][0-9]*.log*" -o -name "${stem}[._-]pid[0-9]*" \)
   done
 }
 
@@ -275,7 +357,7 @@ add_log_folder() {
 
 # PID. Adds the logs that a process has open for writing. The mode of a descriptor is 300 if it does not read too.
 add_open_logs() {
-  open_folders=''
+  open_logs=''
   for descriptor in $(list "/proc/$1/fd" -type l -perm -200); do
     [ -f "$descriptor" ] || continue
     opened=$(readlink "$descriptor")
@@ -285,11 +367,9 @@ add_open_logs() {
     open_log="$LOG_NAME|/logs?/.*\.(nd)?jsonl?$|^300:([12]:|.*/logs?/|.*\.(log|out)[^a-z/][^/]*$)"
     if ! matches "$(stat -c %a "$descriptor"):${descriptor##*/}:${opened% (deleted)}" "$open_log"; then
       [ ! -s "$path" ] || note other-files "$path"
-    elif [ "$path" = "$opened" ]; then
-      add_log "$opened"
-      open_folders=$open_folders${opened%/*}$NL
     else
-      add_file text "$descriptor" "/open-$1${opened% (deleted)}"
+      open_logs=$open_logs$path$NL
+      if [ "$path" = "$opened" ]; then add_log "$opened"; else add_file text "$path" "/open-$1${opened% (deleted)}"; fi
     fi
   done
 }
@@ -325,7 +405,7 @@ add_rotations() {
     case $rotation in
       \*/\** | \*[!/]*) continue ;; # Beside the log, where add_log looks
       */\**) gap rotations "$(readlink -f "$1")" && continue ;;
-      \*/*) wildcards=$(for open in $open_folders; do printf '%s\n' "$open${rotation#?}"; done) ;;
+      \*/*) wildcards=$(for open in $open_logs; do printf '%s\n' "${open%/*}${rotation#?}"; done) ;;
       *) wildcards=$(absolute "$rotation") ;;
     esac
     add_matching "$LOG_NAME|[0-9]$ENDING" "$(recent_among "$(expand "$wildcards")")"
@@ -336,6 +416,15 @@ add_crash_reports() {
   add_matching "$LOG_NAME" "$(list_recent "$(readlink -f "$1")" -maxdepth 1 \( -name 'hs_err*' -o -name zookeeper.out \))"
 }
 
+# PATHS. Prints those with a server's records, which have a time and a level. GC logs and start scripts write none.
+server_logs() {
+  for each in $(printf '%s\n' "$1" | grep -vE '([^a-z]gc[^a-z/]|audit|hs_err)[^/]*$' | sort -u); do
+    [ -f "$each" ] && unpack "$each" | head -c 1048576 | tr -d '\000' | grep -E '[0-9]:[0-9]{2}|[0-9]{10}' |
+      grep -qE '(^|[^-])(DEBUG|INFO|WARN|ERROR)' && printf '%s\n' "$each"
+  done
+}
+require_log() { [ -n "$(server_logs "$1")" ] || gap no-server-log "$config"; }
+
 # ---- 4. ZooKeeper
 
 # KEY FILE. Prints the last value of a key, which is a pattern.
@@ -343,7 +432,7 @@ setting() { sed -n "s/[[:space:]]*\$//; s/^ *$1 *[=:] *//p" "$2" | tail -n 1; }
 
 # Adds a configuration of log4j or logback, and the logs that it names.
 add_logging() {
-  add_file text "$1" || return
+  add_file logging "$1" || return
   named=$(sed -nr 's|^[^#]*(\.[fF]ile(Name)? *= *)(/[^$]*)$|\3|p; s|.*<[fF]ile>(/[^$<]*)<.*|\1|p' "$1")
   for named_log in $named; do add_log "$named_log"; done
   add_rotations "$1"
@@ -352,13 +441,14 @@ add_logging() {
 
 # Adds zoo.cfg and the files that belong to it. Sets the server's address and port.
 add_config() {
-  add_file text "$1" || return
-  config_folder=$(readlink -f "${1%/*}/")
+  [ ! -f "$1" ] || config=$(readlink -f "${1%/*}/")/${1##*/}
+  add_file settings "$1" || return
+  config_folder=${config%/*}
   data=$(absolute "$(setting dataDir "$1")")
   dynamic=$(absolute "$(setting dynamicConfigFile "$1")")
   myid=$(can_read "$data/myid" && [ -f "$data/myid" ] && grep -xE '[0-9]+[[:space:]]*' "$data/myid" | tr -cd 0-9)
   write_text "$config_folder/myid" "$myid"
-  add_each text "$dynamic$NL$(list_recent "$config_folder" -maxdepth 1 -name "${1##*/}.dynamic*")"
+  add_each settings "$dynamic$NL$(list_recent "$config_folder" -maxdepth 1 -name "${1##*/}.dynamic*")"
   for file in log4j.properties log4j2.properties log4j.xml log4j2.xml logback.xml; do add_logging "${1%/*}/$file"; done
   $wants_data && for store in $data $(absolute "$(setting dataLogDir "$1")"); do
     can_read "$store/version-2" && store=$(readlink -f "$store") &&
@@ -420,7 +510,8 @@ add_running_servers() {
     case ${arguments%%"$NL"*} in *java) ;; *) continue ;; esac
     printf '%s\n' "$arguments" | grep -qxE "$SERVER_CLASS" || continue
     fact server-process "$pid"
-    write_text "jvm-$pid.args" "$(printf '%s\n' "$arguments" | mask)"
+    write_text "jvm-$pid.args" "$(tr '\n\000' ' \n' <"/proc/$pid/cmdline" | keep_known arguments)"
+    found='' config=''
     add_open_logs "$pid"
     if root=$(inode "/proc/$pid/root") && [ "$root" != "$(inode /)" ]; then
       gap container # Its paths are not those of this host.
@@ -429,30 +520,66 @@ add_running_servers() {
     cwd=/proc/$pid/cwd port=''
     for argument in $arguments; do follow "$argument"; done
     add_crash_reports "$cwd"
+    [ -z "$config" ] || fact server-config "$config"
+    [ -z "$config_folder" ] || require_log "$open_logs$(recent_among "$found")"
     [ -z "$port" ] || if ask_server srvr; then ask_server mntr; else gap no-answer "$address:$port"; fi
   done
 }
 
-# Finds a stopped server by its systemd unit, or else in the usual places.
-add_installed_servers() {
-  units=$(set +f && grep -lE "^[^#]*(zkServer|zookeeper-server-start|$SERVER_CLASS)" \
-    /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service)
-  for unit in $units; do
-    is_new "${unit##*/}" || continue
+# PLACE. Follows a systemd unit, or the folder of an installation.
+follow_place() {
+  homes=$1 cwd=/
+  if [ -f "$1" ]; then
     # shellcheck disable=SC2046 # One argument for each line.
-    set -- "$unit" $(list "/etc/systemd/system/${unit##*/}.d" -name '*.conf')
-    cwd=$(cat "$@" | setting WorkingDirectory -)
-    variable_files=$(sed -n 's/^EnvironmentFile=-*//p' "$@")
-    for part in "$@" $variable_files; do follow_file "$part"; done
+    set -- "$1" $(list "/etc/systemd/system/${1##*/}.d" -name '*.conf')
+    homes='' cwd=$(cat "$@" | setting WorkingDirectory -)
+    for part in "$@" $(sed -n 's/^EnvironmentFile=-*//p' "$@"); do follow_file "$part"; done
     add_crash_reports "$cwd/"
-  done
-  cwd=/
-  for home in $homes /etc/zookeeper $(list /opt /usr/local /srv -maxdepth 1 -name '*zookeeper*'); do
-    [ -n "$config_folder" ] || add_config "$home/conf/zoo.cfg" || add_config "$home/zoo.cfg"
+  fi
+  for home in $homes; do
+    [ -n "$config" ] || add_config "$home/conf/zoo.cfg" || add_config "$home/zoo.cfg"
     add_log_folder "$home/logs"
   done
-  for part in java.env zookeeper-env.sh environment; do follow_file "${config_folder:-/etc/zookeeper}/$part"; done
+  for part in java.env zookeeper-env.sh environment; do follow_file "$(dirname "${config:-/etc/zookeeper/zoo.cfg}")/$part"; done
+}
+
+# PLACE. Prints its zoo.cfg, and then its recent server logs. It must run in a subshell, where it adds nothing.
+preview() {
+  write_member() { :; }
+  config='' found=''
+  follow_place "$1"
+  printf '%s\n' "${config:-/}" "$(server_logs "$(recent_among "$found")")"
+}
+
+# Adds the stopped servers that have logged recently. An earlier installation counts only if no server runs.
+add_stopped_servers() {
+  running=$config_folder silent=''
+  units=$(set +f && grep -lE "^[^#]*(zkServer|zookeeper-server-start|$SERVER_CLASS)" \
+    /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service | awk -F/ '!names[$NF]++')
+  installations=$units$NL/etc/zookeeper$NL$(list /opt /usr/local /srv -maxdepth 1 -name '*zookeeper*' ! -type f)
+  for installed in $installations; do
+    # shellcheck disable=SC2046 # One argument for each line.
+    set -- $(preview "$installed")
+    other=$(unseen "$1") && shift
+    if [ -n "$(unseen "$*")" ]; then
+      config='' && follow_place "$installed"
+      [ -z "$other" ] || fact server-config "$other"
+    elif [ $# = 0 ] && [ -f "$installed" ] && [ -n "$(list /etc/systemd/system -name "${installed##*/}")" ]; then
+      silent=$silent$other$NL # Its unit is enabled, or is not from a package.
+    fi
+  done
+  case $facts in *server-config*) for other in $silent; do gap no-server-log "$other"; done ;; esac
+  [ -z "$running" ] || return # Otherwise no server runs, or its zoo.cfg is unknown.
+  for installed in $installations; do follow_place "$installed"; done
   add_log_folder /var/log/zookeeper
+  [ -z "$config$facts" ] || require_log "$found"
+}
+
+# A JVM that cannot write to its working folder leaves its crash report in /tmp.
+add_crashes_in_tmp() {
+  for report in $(list_recent /tmp/ -maxdepth 1 -name 'hs_err*' -type f); do
+    if grep -qE "$SERVER_CLASS" "$report"; then add_file text "$report"; else note shared-folder "$report"; fi
+  done
 }
 
 # ---- 5. Clients, captures and the host
@@ -473,6 +600,9 @@ add_clients() {
     cwd=/proc/$client/cwd arguments=$(tr '\000' '\n' <"/proc/$client/cmdline")
     for logging in $(printf '%s\n' "$arguments" | sed -nr 's/^-[D-]log(4j2?|back|ging)\.config[a-zA-Z]*=(file:)?//p'); do
       add_rotations "$(absolute "$logging")"
+    done
+    for folder in $(only '/logs?/' "$open_logs" | sed 's,/[^/]*$,,' | sort -u | grep -vx /var/log); do
+      note shared-folder "$(named_like "$LOG_NAME" "$(list_recent "$folder" -maxdepth 3)")"
     done
   done
 }
@@ -552,7 +682,7 @@ add_host_logs() {
   has_syslog=false
   for log in $(list_recent /var/log/syslog /var/log/messages -size +0); do [ -r "$log" ] && has_syslog=true; done
   for log in syslog messages secure auth.log cron cron.log dpkg.log yum.log dnf.rpm.log; do add_log "/var/log/$log"; done
-  if ! $has_syslog || $lacks_server_log; then add_journal || $has_syslog || gap no-system-log; fi
+  case $has_syslog:$gaps in false:* | *no-server-log*) add_journal || $has_syslog || gap no-system-log ;; esac
   if kernel=$(dmesg -T || dmesg); then write_text dmesg.txt "$kernel"; else gap unreadable dmesg; fi
   can_read /var/lib/tcpmon/db && add_each any "$(list_recent /var/lib/tcpmon/db -name 'tcpmon-dataf-*')"
 }
@@ -577,7 +707,6 @@ add_named_file() {
 add_requested() {
   cwd=$PWD
   for asked in $requested; do
-    case $asked in \~/*) asked=${asked#??} ;; esac # ssh starts in the home folder.
     asked=$(absolute "$asked")
     for folder in "$asked" $(list "$asked" -type d); do can_read "$folder"; done
     if [ -f "$asked" ]; then add_named_file "$asked"; else add_folder "$asked"; fi
@@ -594,18 +723,18 @@ describe_host() {
 }
 
 write_archive() {
-  host=$(uname -n) now=$(date +%s) seen=$NL facts='' gaps='' logs=0 is_server_done=false
-  config_folder='' homes='' client_ports='2181 2281' quorum_ports='2888|3888' lacks_server_log=false
-  arguments='' open_folders='' notes='' known_logs=''
+  host=$(uname -n) now=$(date +%s) seen=$NL facts='' gaps='' is_server_done=false
+  config='' config_folder='' homes='' client_ports='2181 2281' quorum_ports='2888|3888'
+  arguments='' open_logs='' notes='' known_logs='' found=''
   [ "$(id -u)" = 0 ] || gap not-root
+  for asked in $requested; do is_new "named $(inode "$asked")"; done
   add_running_servers
-  [ -n "$config_folder" ] || add_installed_servers
-  if [ -n "$config_folder" ] && [ "$logs" = 0 ]; then lacks_server_log=true; fi
-  case $gaps in *unreadable*) ;; *) $lacks_server_log && gap no-server-log ;; esac
+  add_stopped_servers
+  add_crashes_in_tmp
   is_server_done=true
   add_clients
   add_requested
-  [ -n "$config_folder" ] || [ "$logs" -gt 0 ] || gap no-program
+  [ -n "$config_folder$facts" ] || [ -n "$(server_logs "$found")" ] || gap no-program
   add_host_logs
   add_captures
   missing=$(list_gaps)
@@ -619,7 +748,7 @@ main() {
   while [ $# -gt 0 ]; do
     case $1:${2:+value} in
       --since:value) since=$2 && shift ;;
-      --add:value) requested=$requested$2$NL && shift ;;
+      --add:value) requested=$requested${2#\~/}$NL && shift ;; # ssh starts in the home folder.
       --data:*) wants_data=true ;;
       *) fail 'the options are --since 2d, --add PATH and --data' ;;
     esac

@@ -8,7 +8,13 @@ import { withoutDomain } from '../grouping/hostWords.ts';
 import { cached } from '../log/cached.ts';
 import type { Clock, ZoneSource } from '../log/clock.ts';
 import { canonicalZone, offsetMinutes } from '../log/zone.ts';
-import { type Collection, describeGaps, type Gap, MANIFEST_NAME } from '../zookeeper/collection.ts';
+import {
+  type Collection,
+  describeGaps,
+  type Gap,
+  JOURNAL_NAME,
+  MANIFEST_NAME,
+} from '../zookeeper/collection.ts';
 
 /** Returns a function that finds the innermost collection of a path. */
 export function collectionFinder(
@@ -57,12 +63,25 @@ const NO_EVIDENCE = new Set<Gap['kind']>([
   'other-files',
 ]);
 
+/**
+ * Whether a log may be the one that a `no-server-log` gap misses. If the gap names a server, the files that
+ * were found through a server are older, or those of another server.
+ */
+function mayFillGap(log: LogFile, { subject }: Gap, folder: string): boolean {
+  if (!log.dialect.catalogue || log.collection?.folder !== folder) return false;
+  const file = log.sharedFile?.() ?? log;
+  const isJournal = file.path === join(folder, JOURNAL_NAME);
+  return (
+    subject === '' || isJournal || !isCollectedFromServer({ path: file.path, collection: log.collection })
+  );
+}
+
 /** Names the logs that could not be collected, and how to get them. */
 export function gapNotes(files: readonly Unusable[], logs: readonly LogFile[]): string[] {
-  const lacksLog = ({ kind, subject }: Gap, folder: string): boolean =>
-    kind === 'no-server-log'
-      ? !logs.some(({ collection, dialect }) => dialect.catalogue && collection?.folder === folder)
-      : !NO_EVIDENCE.has(kind) && !subject.includes('-events.json');
+  const lacksLog = (gap: Gap, folder: string): boolean =>
+    gap.kind === 'no-server-log'
+      ? !logs.some((log) => mayFillGap(log, gap, folder))
+      : !NO_EVIDENCE.has(gap.kind) && !gap.subject.includes('-events.json');
   return describeGaps(
     collectionsAmong(files).map(({ host, folder, gaps }) => ({
       name: host ?? basename(folder),

@@ -3,6 +3,7 @@ import { t } from '#translate';
 import { MINUTE_MS } from '../protocol/units.ts';
 
 export const MANIFEST_NAME = 'collected.txt';
+export const JOURNAL_NAME = 'journal.log';
 export const MANIFEST_TITLE = 'log-lens collect 1';
 /** More than the longest list of gaps needs. */
 export const MAX_MANIFEST_BYTES = 1 << 20;
@@ -22,8 +23,13 @@ function addFlag(path: string): string {
 const GAP_TEXTS = {
   'not-root': () => t("Other users' logs may be missing. Collect again with --sudo."),
   unreadable: (paths) => t('No permission to read {0}.', paths),
-  'no-server-log': () =>
-    t('No log file of the server was found. Unless it logs to the journal, name it with --add PATH.'),
+  'no-server-log': (configs, first) =>
+    first === ''
+      ? t('No log file of the server was found. Unless it logs to the journal, name it with --add PATH.')
+      : t(
+          'No recent log file was found for the server that uses {0}. Unless it logs to the journal, name its log with --add PATH.',
+          configs,
+        ),
   'no-program': () => t('No log of ZooKeeper or of a running client was found. Name it with --add PATH.'),
   'no-system-log': () => t('No recent syslog or journal could be read.'),
   container: () => t('ZooKeeper runs in a container. Add its output with docker logs, or use --namespace.'),
@@ -99,7 +105,7 @@ export interface Manifest {
   readonly zone?: string | undefined;
   /** The time zone on the server's command line. */
   readonly serverZone?: string | undefined;
-  /** How many servers were running. */
+  /** How many servers were running, or had logged recently. */
   readonly servers: number;
   /** The folders of the logs that were not found through a server. */
   readonly otherFolders: readonly string[];
@@ -122,7 +128,7 @@ export function parseManifest(text: string): Manifest | undefined {
     date: valuesOf('date')[0],
     zone: valuesOf('zone')[0],
     serverZone: valuesOf('server-zone')[0],
-    servers: valuesOf('server-process').length,
+    servers: Math.max(valuesOf('server-process').length, valuesOf('server-config').length),
     otherFolders: valuesOf('other-folder'),
     gaps: valuesOf('gap').flatMap((gap) => {
       const [kind = ''] = gap.split(' ', 1);
