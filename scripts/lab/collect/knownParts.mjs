@@ -69,7 +69,7 @@ class Secrets {
       `a%d0${marker}`,
       `team=${marker},b=c`,
       `jdbc:oracle:thin:app/${marker}@db:1521:logs`,
-      `https://example.test/in?file=a/b&key=${marker}`,
+      `https://example.test/in?file=${marker}/b&key=${marker}`,
     ];
     return this.#oneOf(forms);
   }

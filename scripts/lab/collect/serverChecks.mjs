@@ -60,22 +60,26 @@ export const serverChecks = {
     const pid = await startWithoutLog(server, home, '/', "-Dshop.login=tulip '-XX:OnError=true tulip'");
     await server.runOrThrow(`kill -SEGV ${pid}`);
     await waitUntil('the JVM has ended', async () => !(await server.run(`kill -0 ${pid}`)).ok);
-    const report = `/tmp/hs_err_pid${pid}.log`;
-    assert.match(server.read(report), /tulip/);
+    const name = `hs_err_pid${pid}.log`;
+    assert.match(server.read(`/tmp/${name}`), /tulip/);
     server.write('/tmp/hs_err_pid1.log', '#\n# A crash\n\njava_command: shop.Main\n');
+    await operator.output('log-lens collect zk2 --sudo --output crash-without-log');
+    writeFiles(server, home, ['logs/zookeeper.log'], RECORD);
     await operator.output('log-lens collect zk2 --sudo --output crash');
     await server.run('rm /tmp/hs_err*');
     await uninstall(server);
+
+    assert.deepEqual(Object.fromEntries(gapsIn(readMembers(operator, 'crash-without-log/zk2.tar.gz'))), {
+      [`${home}/conf/zoo.cfg`]: 'no-server-log',
+      '/tmp/hs_err_pid1.log': 'shared-folder',
+      [`/tmp/${name}`]: 'shared-folder',
+    });
     const members = readMembers(operator, 'crash/zk2.tar.gz');
     assert.deepEqual(membersWith(members, 'tulip'), []);
-    assert.match(
-      members.get(report),
-      /SIGSEGV[^]*Problematic frame[^]*login=\*\*\*.*QuorumPeerMain[^]*\nTime: /,
-    );
-    assert.equal(gapsIn(members).get('/tmp/hs_err_pid1.log'), 'shared-folder');
-    assert.equal(gapsIn(members).get(`${home}/conf/zoo.cfg`), 'no-server-log');
-    await operator.output('tar -xzf crash/zk2.tar.gz -C crash');
-    assert.match(await operator.output(`log-lens detect crash/zk2${report} || true`), /JVM crash report/);
+    assert.match(members.get(`${home}/conf/${name}`), /Problematic frame[^]*login=\*\*\*.*QuorumPeerMain/);
+    const answer = await operator.output('log-lens incidents crash');
+    assert.match(answer, /crashed in the JVM \(SIGSEGV\)/);
+    assert.doesNotMatch(answer, /Server 2 crashed/);
   },
 
   async 'second-server'(operator, ensemble) {

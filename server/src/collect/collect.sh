@@ -119,7 +119,12 @@ KNOWN_KEYS='(server|group|weight|authProvider)\.[0-9]+ version serverId data(Log
   fsync\.warningthresholdms snapshot\.(trust\.empty|compression\.method) 4lw\.commands\.whitelist (t|clientT)cpKeepAlive
   admin\.(enableServer|serverAddress|serverPort|idleTimeout) (admin\.|client\.)?portUnification sslQuorum(ReloadCertFiles)?
   ssl\.(quorum\.)?((key|trust)Store\.(location|type)|protocol|enabledProtocols|ciphersuites|clientAuth|hostnameVerification)
-  ssl\.(quorum\.)?allowReverseDnsLookup quorum\.auth\.(enableSasl|(learner|server)RequireSasl|kerberos\.servicePrincipal)
+  ssl\.(quorum\.)?(allowReverseDnsLookup|clientHostnameVerification|crl|ocsp|handshakeDetectionTimeoutMillis|context\.supplier\.class)
+  ssl\.(auth|ssl)Provider client\.certReload admin\.(forceHttps|needClientAuth|commandURL|rateLimiterIntervalInMS|(snapshot|restore)\.enabled)
+  watch(ManagerName|erClean(ThreadsNum|Threshold|IntervalInSeconds)) maxInProcessingDeadWatchers bitHashCacheSize throttledOpWaitTime
+  nio\.num(Selector|Worker)Threads commitProcessor\.(numWorkerThreads|max(Read|Commit)BatchSize) enableEagerACLCheck emulate353TTLNodes
+  znode\.container\.(checkIntervalMs|maxPerMinute|maxNeverUsedIntervalMs) messageTracker\.(BufferSize|Enabled) advancedFlowControlEnabled
+  quorum\.auth\.(enableSasl|(learner|server)RequireSasl|kerberos\.servicePrincipal)
   enforce\.auth\.(enabled|schemes) sessionRequireClientSASLAuth kerberos\.remove(Host|Realm)FromPrincipal jute\.maxbuffer
   multiAddress\.(enabled|reachabilityCheck(Enabled|TimeoutMs)) metricsProvider\.(className|httpHost|httpPort) fips-mode
   jvm\.pause\.(monitor|(info|warn)-threshold\.ms|sleep\.time\.ms) (readonlymode|digest)\.enabled audit\.enable enforceQuota
@@ -191,7 +196,7 @@ keep_known() {
     { last = $0 }
     kind != "crash" { next }
     $0 ~ ("^" any("ARGUMENT_LINES")) {
-      for (i = NF; i > 1 + /^Command/; i--) $i = argument($i, $(i - 1))
+      for (i = NF; i > ($1 == "Command" ? 2 : 1); i--) $i = argument($i, $(i - 1))
       print
     }
     /^#/ && NR == ++header_lines { print (/"/ ? "#" : $0) } # It quotes commands.
@@ -206,11 +211,11 @@ keep_logging() {
   property="^[[:space:]]*[a-z0-9]+\.$key([^\"' ].*)?%d.*$message.*"
   element=">[^<>]*%d[^<]*${message}[^<]*</"
   quoted="$text*%d($text|[>#])*$message$text*"
-  path="\b([fF]ile([nN]ame)?(Pattern)?|zookeeper\.log\.(dir|file))$to_value([^\"'<>{}#,;:@&?=]|$braces)+"
+  path="(^|[[:space:].\"'<{,])([fF]ile([nN]ame)?(Pattern)?|zookeeper\.log\.(dir|file))$to_value([^\"'<>{}#,;:@&?=]|$braces)+"
   echo '# Only the line patterns and paths were copied.'
   grep -vE '^[[:space:]]*(#|//)' | grep -oE "$property|$element|$quoted|$path" | sed -nr "
-    /%d.*$message/ { s/^[[:space:]]*(>|$key)?/pattern=/; s,</\$,,; s/%n.*/%n/; p; d; }
-    s/^([A-Za-z.]+)$to_value(.*(\/|\.log))/\1=\3/p"
+    /%d.*$message/ { s/^[[:space:]]*(>|!.CDATA.|$key)?/pattern=/; s,</\$,,; s/%n.*/%n/; p; d; }
+    s/^[^A-Za-z]?([A-Za-z.]+)$to_value(.*(\/|\.log))/\1=\3/p"
 }
 
 # For files that the user adds. Cuts each line after the name of a secret, and each web address after its host.
@@ -257,7 +262,7 @@ add_file() {
 
 # FILE FILTER...
 copy_through() {
-  filtered=$(unpack "$1" | tr -d '\000' | { shift && "$@"; })
+  filtered=$(unpack "$1" | tr -d '\000' | { shift && "$@"; }) || return
   write_text "$(printf '%s\n' "$target" | sed -r 's/\.(gz|bz2|xz|zst|zip)$//')" "$filtered" "$(stat -Lc %Y "$1")"
 }
 
@@ -510,6 +515,7 @@ add_running_servers() {
     case ${arguments%%"$NL"*} in *java) ;; *) continue ;; esac
     printf '%s\n' "$arguments" | grep -qxE "$SERVER_CLASS" || continue
     fact server-process "$pid"
+    is_new "$(sed -n 's,.*/\(.*\.service\)$,running \1,p' "/proc/$pid/cgroup")"
     write_text "jvm-$pid.args" "$(tr '\n\000' ' \n' <"/proc/$pid/cmdline" | keep_known arguments)"
     found='' config=''
     add_open_logs "$pid"
@@ -558,6 +564,7 @@ add_stopped_servers() {
     /etc/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service | awk -F/ '!names[$NF]++')
   installations=$units$NL/etc/zookeeper$NL$(list /opt /usr/local /srv -maxdepth 1 -name '*zookeeper*' ! -type f)
   for installed in $installations; do
+    was_seen "running ${installed##*/}" && continue
     # shellcheck disable=SC2046 # One argument for each line.
     set -- $(preview "$installed")
     other=$(unseen "$1") && shift
@@ -575,10 +582,19 @@ add_stopped_servers() {
   [ -z "$config$facts" ] || require_log "$found"
 }
 
-# A JVM that cannot write to its working folder leaves its crash report in /tmp.
+# A JVM that cannot write to its working folder leaves its crash report in /tmp. It must not pass for another server's.
 add_crashes_in_tmp() {
+  servers=$(only ^server-config "$facts" | wc -l)
   for report in $(list_recent /tmp/ -maxdepth 1 -name 'hs_err*' -type f); do
-    if grep -qE "$SERVER_CLASS" "$report"; then add_file text "$report"; else note shared-folder "$report"; fi
+    note shared-folder "$report"
+    grep -qE "$SERVER_CLASS" "$report" || continue
+    owner=$(sed -nr "s,.*$SERVER_CLASS (/[^ ]*).*,\2,p" "$report" | head -n 1)
+    [ -z "$config_folder" ] || [ -z "$(unseen "$owner")" ] || continue
+    if [ "$servers" -le 1 ]; then
+      add_file text "$report"
+    elif [ -f "$owner" ]; then
+      add_file text "$report" "$(readlink -f "${owner%/*}")/${report##*/}"
+    fi
   done
 }
 
