@@ -56,7 +56,7 @@ export const checks = {
       await operator.output('log-lens incidents firewall --json 2>&-'),
     ).incidents;
     assert.match(cause.id, /^network\//);
-    assert.match(answer, /\+08:00/);
+    assert.match(answer, /times in Asia\/Shanghai/);
     const prompt = await operator.output('log-lens correlate firewall --format prompt');
     assert.doesNotMatch(answer + prompt, /log-lens-collect/);
     return `passed, ${cause.id}`;
