@@ -82,7 +82,10 @@ class Secrets {
   }
 }
 
-/** For each syntax: the lines with the log's path and pattern, and the forms of other lines. */
+/**
+ * For each syntax: the lines with the log's path and pattern, and the forms of other lines.
+ * @type {Record<string, [string, string[]]>}
+ */
 const LOGGING = {
   'log4j.properties': [
     `log4j.appender.R.File=\${dir}/a.log\nlog4j.appender.R.layout.ConversionPattern=${PATTERN}`,
