@@ -275,14 +275,12 @@ copy_input() {
 
 # Prints the gaps, and then each file that was found but not taken. Beyond MAX_NOTES of a kind, it prints their number.
 list_gaps() {
-  {
-    printf %s "$gaps"
-    printf %s "$notes" | sed -r "\\,$SECRET_NAME,s/^other-files/secret/; \\,/version-2/,s/^other-files/znodes/" | awk '
-      { path = substr($0, length($1) + 2) }
-      !(path in verdict) { paths[++count] = path; verdict[path] = $1 }
-      $1 == "taken" || verdict[path] == "other-files" { verdict[path] = $1 }
-      END { for (i = 1; i <= count; i++) if (verdict[paths[i]] != "taken") print verdict[paths[i]], paths[i] }'
-  } | awk -v max=$MAX_NOTES '
+  left_behind=$(printf %s "$notes" | sed -r "\\,$SECRET_NAME,s/^other-files/secret/; \\,/version-2/,s/^other-files/znodes/" | awk '
+    { path = substr($0, length($1) + 2) }
+    !(path in verdict) { paths[++count] = path; verdict[path] = $1 }
+    $1 == "taken" || verdict[path] == "other-files" { verdict[path] = $1 }
+    END { for (i = 1; i <= count; i++) if (verdict[paths[i]] != "taken") print verdict[paths[i]], paths[i] }')
+  printf %s "$gaps$left_behind" | awk -v max=$MAX_NOTES '
     ++count[$1] <= max { print "gap: " $0 }
     END { for (kind in count) if (count[kind] > max) print "gap: " kind " (" (count[kind] - max) ")" }'
 }
