@@ -92,10 +92,9 @@ export class LineUp implements vscode.Disposable {
     ];
     this.#underPick = new Map(visible.filter((key) => this.#waiting.has(key)).map((key) => [key, undefined]));
     this.#placed.clear();
-    if (stays && startingLine !== undefined && !isInView(stays, startingLine)) {
-      this.remember(stays);
+    // Its place is not remembered, because the way back leads to the starting line.
+    if (stays && startingLine !== undefined && !isInView(stays, startingLine))
       await this.#enqueue(() => this.#show(stays, startingLine));
-    }
     await this.#updateSoon();
   }
 
