@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
 import { isBelow } from '../../log/compareKnown.ts';
-import { type Instant, instant } from '../../log/instant.ts';
+import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { readZxid } from '../../zookeeper/ids.ts';
 import type { Cluster } from '../cluster.ts';
@@ -21,16 +21,10 @@ import {
   standaloneRunOf,
   type ZxidPosition,
 } from './lostWrites.ts';
+import { isInClientsEpoch, LAG_MS, outlastsLag, reasonForRefusals, type RefusalReason } from './refusals.ts';
 
 /** Clients that ran before a restart are back within this time. A later one may come from elsewhere. */
 const RECONNECT_MS = 300_000;
-/** A lagging follower catches up within this time, or the client moves to another server. */
-const LAG_MS = 10_000;
-const MIN_REFUSALS = 3;
-
-/** Whether the refusals of one client, in time order, last longer than lag explains. */
-export const outlastsLag = (refusals: readonly Message[]): boolean =>
-  refusals.length >= MIN_REFUSALS && (refusals.at(-1)?.at ?? 0) - (refusals[0]?.at ?? 0) > LAG_MS;
 
 /** Whether a later start loaded all that some refused clients had seen. */
 export async function isDataBack(refusals: readonly Message[]): Promise<boolean> {
@@ -156,18 +150,25 @@ async function findByRefusals({ servers, voters }: Cluster): Promise<Emptied | u
   )
     .flat()
     .sort((a, b) => a.at - b.at);
-  const stuck = [...listsBy(refusals, ({ fields }) => fields['clientZxid']).values()].filter(outlastsLag);
+  const stuck = [...listsBy(refusals, ({ fields }) => fields['clientZxid']).values()].filter(
+    (series) => outlastsLag(series) && reasonForRefusals(series) !== 'new-epoch',
+  );
   if (stuck.length === 0) return undefined;
   for (const start of (await Promise.all(servers.map(emptyResumptionsOf))).flat()) {
     // A member that runs standalone by mistake says nothing about the data of the others.
     if (standaloneRunOf(start) && Math.max(voters, servers.length) > 1) continue;
-    const own = stuck
-      .filter(([first]) => first && first.at >= start.at && first.at - start.at <= RECONNECT_MS)
-      .flat();
+    const own = stuck.filter((series) => followsStart(series, start)).flat();
     const until = instant(own.reduce((last, { at }) => Math.max(last, at), -Infinity));
     if (own[0] && !(await isDataBack(own))) return { start, refusal: own[0], until };
   }
   return undefined;
+}
+
+/** Whether refusals began soon after a start. Those that also fit lag must begin before a follower can fall behind. */
+function followsStart(refusals: readonly Message[], start: Message): boolean {
+  const [first] = refusals;
+  const maxMs = reasonForRefusals(refusals) === 'lag' ? LAG_MS : RECONNECT_MS;
+  return first !== undefined && first.at >= start.at && first.at - start.at <= maxMs;
 }
 
 /** Whether the logs show that the ensemble lost data. */
@@ -181,4 +182,29 @@ export async function lastEmptiedBefore(at: number, cluster: Cluster): Promise<n
     (await rollbacksOf(cluster)).flatMap(({ resumed }) => (resumed.zxid === 0n ? resumed.line.at : [])),
   ].flat();
   return times.sort((a, b) => a - b).findLast((time) => time < at);
+}
+
+/** Finds each loss of data, from the start without that data to the last line that shows it. */
+export const lossSpansOf = cached(async (cluster: Cluster): Promise<Interval[]> => {
+  const emptied = await findEmptied(cluster);
+  const starts = (await rollbacksOf(cluster)).map(({ resumed }) => resumed.line.at);
+  return [
+    ...starts.map((at) => ({ from: at, to: at })),
+    ...(emptied ? [{ from: emptied.start.at, to: emptied.until }] : []),
+  ];
+});
+
+/** Finds why one client was refused. Just after a loss of data, a harmless reason needs proof. */
+export async function reasonBesideLosses(
+  refusals: readonly Message[],
+  cluster: Cluster,
+): Promise<RefusalReason> {
+  const reason = reasonForRefusals(refusals);
+  const [first] = refusals;
+  if (!first || (reason === 'new-epoch' && isInClientsEpoch(first))) return reason;
+  const { at } = first;
+  const followsLoss = (await lossSpansOf(cluster)).some(
+    ({ from, to }) => from <= at && at <= to + RECONNECT_MS,
+  );
+  return followsLoss ? 'missing-data' : reason;
 }

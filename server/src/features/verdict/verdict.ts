@@ -10,6 +10,7 @@ import { actionsAt, missingSources, wasObserved } from '../../facts/actions/just
 import { commandToShowCut } from '../../facts/actions/linkCommands.ts';
 import type { History } from '../../facts/history/history.ts';
 import { formatNameList } from '../../facts/names.ts';
+import { lossSpansOf } from '../../facts/storage/emptied.ts';
 import { keptQuorumText } from '../../incidents/impactTexts.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import {
@@ -64,6 +65,7 @@ export async function withVerdicts<Found extends Finding>(
   const troubles = listed && troublesOf(incidents, listed, context);
   const losses = findings.filter(({ cause }) => losesData(cause));
   const dataLoss = await findDataLoss(incidents.cluster);
+  const lossSpans = await lossSpansOf(incidents.cluster);
   return questions.map(({ finding, behind, faults, mayBeFrozen }) => {
     const showCut = (command: string): string | undefined =>
       isOutage(finding) ? commandToShowCut(command, linkEndsOf(finding), incidents.cluster) : undefined;
@@ -74,7 +76,7 @@ export async function withVerdicts<Found extends Finding>(
       ({ from, to }) => from <= finding.to && startOf(finding) <= to + LOSS_REACH_MS,
     );
     const own = isOutage(finding) ? statementsOfOutage(finding) : withNamedClient(finding, incidents);
-    const ofLoss = dataLoss ? lossBefore(finding, dataLoss, incidents) : [];
+    const ofLoss = dataLoss ? lossBefore(finding, dataLoss, lossSpans, incidents) : [];
     const state =
       isBesideLoss || ofLoss.length > 0 || isOutage(finding) || mayBeFrozen
         ? undefined
@@ -100,15 +102,22 @@ export async function withVerdicts<Found extends Finding>(
   });
 }
 
-/** For a client's finding after a loss of data, that loss is ZooKeeper's state. */
-function lossBefore(finding: Finding, loss: ProblemFinding, { cluster }: ClusterIncidents): Statement[] {
-  if ('undated' in finding || finding.to < loss.from || isOutage(finding) || !clientIn(finding, cluster))
-    return [];
-  const [headline] = presentSentences(loss.sentences);
-  const sinceMs = startOf(finding) - loss.to;
-  if (sinceMs > LOSS_REACH_MS)
-    return asStatements('loss', sentences(headline, t('That was {0} earlier.', formatDuration(sinceMs))));
-  return asStatements('loss', headline);
+/** For a session that was open when data was lost, and fails soon after, that loss is ZooKeeper's state. */
+function lossBefore(
+  finding: Finding,
+  loss: ProblemFinding,
+  spans: readonly Span[],
+  { cluster }: ClusterIncidents,
+): Statement[] {
+  const client = clientIn(finding, cluster);
+  if ('undated' in finding || !client) return [];
+  const from = startOf(finding);
+  const session = client.sessions.findLast(({ creation }) => creation && creation.established.at <= from);
+  const sessionFrom = session?.creation?.established.at ?? -Infinity;
+  const isAffected = spans.some(
+    (span) => sessionFrom < span.from && span.from <= finding.to && from <= span.to + LOSS_REACH_MS,
+  );
+  return isAffected ? asStatements('loss', presentSentences(loss.sentences)[0]) : [];
 }
 
 const endOf = (fault: Fault): number => ('onset' in fault ? fault.onset.to : fault.process.at) + SLACK_MS;

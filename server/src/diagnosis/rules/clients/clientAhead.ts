@@ -4,7 +4,14 @@ import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { type ClientLog, clientsOf } from '../../../facts/sessions/clientLogs.ts';
-import { isDataBack, outlastsLag } from '../../../facts/storage/emptied.ts';
+import { isDataBack, reasonBesideLosses } from '../../../facts/storage/emptied.ts';
+import {
+  isOfStandalone,
+  isUsualLag,
+  outlastsLag,
+  reasonForRefusals,
+  type RefusalReason,
+} from '../../../facts/storage/refusals.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { findDataLoss } from '../data/lostWrites.ts';
@@ -17,9 +24,9 @@ import {
 } from '../../repeats.ts';
 import type { ProblemFinding } from '../../rule.ts';
 import { clientAddressOf, describeClients } from './clientNames.ts';
+import { explainHarmlessRefusal } from './refusalTexts.ts';
 
-/** The number of transactions by which a follower may lag. */
-const MAX_LAG_TRANSACTIONS = 1_000n;
+const GRAVEST_FIRST: readonly RefusalReason[] = ['missing-data', 'lag', 'new-epoch'];
 
 export const clientAhead: ExcerptRule = {
   id: 'newer-zxid/client-ahead',
@@ -28,36 +35,46 @@ export const clientAhead: ExcerptRule = {
   doc: {
     title: 'A client is ahead of the servers',
     evidence:
-      '`Refusing session … as it has seen zxid`, again and again for the same client, or on a server without data. A single refusal by a lagging follower is normal.',
+      '`Refusing session … as it has seen zxid`, again and again for the same client, or on a server that is standalone or has no data. A single refusal by a lagging follower is normal.',
+    lookalike:
+      'A zxid that ends in `00000000` is the start of an epoch, and no write. Healthy followers refuse it until the first write after an election. A single follower that is behind in the same epoch may only lag. In both cases, the answer says so and advises no restore.',
     fix: 'Restart no client until the data is [restored](#restore), or known not to be needed. Then restart those that are still refused.',
   },
   async problems(cluster) {
     const allRefusals = await collectMessages(cluster, (server) =>
       messagesOf(server, ['client-ahead-of-server']),
     );
-    const byClient = listsBy(
-      allRefusals?.all ?? [],
-      (refusal) => `${clientAddressOf(refusal)} ${refusal.fields['clientZxid']}`,
-    );
-    const stuck = [...byClient.values()].filter(isStuck).flat();
-    const refusals = messageGroupOf(
-      stuck.sort((a, b) => a.at - b.at),
-      allRefusals?.isSample === true,
-    );
-    return refusals
-      ? [describe(refusals, await findDataLoss(cluster), await isDataBack(stuck), clientsOf(cluster))]
-      : [];
+    const stuck = byClient(allRefusals?.all ?? []).filter(isStuck);
+    if (stuck.length === 0) return [];
+    const loss = await findDataLoss(cluster);
+    const reasons = new Map<readonly Message[], RefusalReason>();
+    for (const series of stuck) reasons.set(series, await reasonBesideLosses(series, cluster));
+    const problems: ProblemFinding[] = [];
+    for (const [reason, group] of listsBy(stuck, (series) => reasons.get(series))) {
+      const all = group.flat().sort((a, b) => a.at - b.at);
+      const refusals = messageGroupOf(all, allRefusals?.isSample === true);
+      if (refusals && reason)
+        problems.push(describe(refusals, reason, loss, await isDataBack(all), clientsOf(cluster)));
+    }
+    return problems;
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
-    const refusals = messageGroupOf(all.filter(isFarAhead));
-    if (!refusals) return undefined;
-    return refusals.all.some(lacksEpoch) ? describe(refusals) : describeLag(refusals);
+    const byReason = listsBy(byClient(all.filter((refusal) => !isUsualLag(refusal))), reasonForRefusals);
+    const reason = GRAVEST_FIRST.find((candidate) => byReason.has(candidate));
+    const refusals =
+      reason && messageGroupOf((byReason.get(reason) ?? []).flat().sort((a, b) => a.at - b.at));
+    return refusals && describe(refusals, reason);
   },
 };
 
+const byClient = (refusals: readonly Message[]): Message[][] => [
+  ...listsBy(refusals, (refusal) => `${clientAddressOf(refusal)} ${refusal.fields['clientZxid']}`).values(),
+];
+
 function describe(
   refusals: MessageGroup,
+  reason: RefusalReason,
   loss?: ProblemFinding,
   isBack = false,
   clients: readonly ClientLog[] = [],
@@ -65,6 +82,10 @@ function describe(
   const { names, ...subject } = describeClients(refusals.all, clients);
   const addressCount = valuesByFrequency(refusals.all, clientAddressOf).length;
   const { clientZxid = '', lastZxid = '' } = refusals.first.fields;
+  const harmless = explainHarmlessRefusal(reason, refusals.first);
+  const fateOfData = isBack
+    ? t('A later start loaded that data again.')
+    : t('The server probably lost its data, or the client comes from another ensemble.');
   return {
     ...problemFields(refusals, t('a client that is ahead of the server was refused')),
     ...subject,
@@ -79,42 +100,20 @@ function describe(
         clientZxid,
         lastZxid,
       ),
-      isBack
-        ? t('A later start loaded that data again.')
-        : t('The server probably lost its data, or the client comes from another ensemble.'),
+      harmless?.text ?? fateOfData,
     ],
-    fix: (deployment) =>
-      isBack
+    fix(deployment) {
+      if (harmless) return harmless.steps;
+      return isBack
         ? t('Find out why the server started without its data.')
-        : [restoreBeforeClients(loss?.fix(deployment, loss.servers)), verifyLogsAreClean()],
+        : [restoreBeforeClients(loss?.fix(deployment, loss.servers)), verifyLogsAreClean()];
+    },
   };
 }
 
-/** Describes a server that is far behind within one epoch, which is no sign of lost data. */
-function describeLag(refusals: MessageGroup): ProblemFinding {
-  const finding = describe(refusals);
-  return {
-    ...finding,
-    sentences: [
-      finding.sentences[0],
-      t('The server was behind in the same epoch, so it may only have been lagging.'),
-    ],
-    fix: () =>
-      t(
-        'Compare the Zxid that srvr reports on each server. If this one stays behind, check its log and its GC log for what holds it up.',
-      ),
-  };
+/** Whether a client may never get in: it keeps being refused, or the server is standalone or has no data. */
+function isStuck(refusals: readonly Message[]): boolean {
+  if (outlastsLag(refusals) || refusals.some(isOfStandalone)) return true;
+  const isEmpty = refusals.some(({ fields }) => fields['lastZxid'] === '0x0');
+  return isEmpty && reasonForRefusals(refusals) === 'missing-data';
 }
-
-/** Whether a client will never get in: the server has no data, or keeps refusing it. */
-const isStuck = (refusals: readonly Message[]): boolean =>
-  refusals.some(({ fields }) => fields['lastZxid'] === '0x0') || outlastsLag(refusals);
-
-/** Whether the server is empty, or in an older epoch than the client. A serving follower never lags that far. */
-const lacksEpoch = ({ fields: { clientZxid = 0, lastZxid = 0 } }: Message): boolean =>
-  BigInt(lastZxid) === 0n || BigInt(clientZxid) >> 32n > BigInt(lastZxid) >> 32n;
-
-/** Whether a client is further ahead than the usual lag of a follower. */
-const isFarAhead = (refusal: Message): boolean =>
-  lacksEpoch(refusal) ||
-  BigInt(refusal.fields['clientZxid'] ?? 0) - BigInt(refusal.fields['lastZxid'] ?? 0) > MAX_LAG_TRANSACTIONS;

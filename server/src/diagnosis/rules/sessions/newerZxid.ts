@@ -1,13 +1,15 @@
 import { t } from '#translate';
 import { restoreBeforeClients } from '../../../advice/clients.ts';
-import { sentences } from '../../../advice/step.ts';
+import type { Deployment } from '../../../advice/deployment.ts';
+import { sentences, type Steps } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { type Disruption, lossEvidence } from '../../../facts/sessions/disruption.ts';
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
-import { findEmptied, isDataBack } from '../../../facts/storage/emptied.ts';
+import { findEmptied, isDataBack, reasonBesideLosses } from '../../../facts/storage/emptied.ts';
 import { certaintyIf } from '../../certainty.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
+import { explainHarmlessRefusal } from '../clients/refusalTexts.ts';
 import { findDataLoss } from '../data/lostWrites.ts';
 
 export const newerZxid: Rule = {
@@ -28,10 +30,15 @@ export const newerZxid: Rule = {
     if (!first) return findForgottenSession(disruption, cluster);
     const loss = await findDataLoss(cluster);
     const isBack = await isDataBack(messages);
+    const harmless = explainHarmlessRefusal(await reasonBesideLosses(messages, cluster), first);
     const matchesOnlyByTime = !isExact && disruption.client?.address === undefined;
     const fateOfData = isBack
       ? t('A later start loaded that data again.')
       : t('The servers probably lost their data, unless the address now leads to another ensemble.');
+    const stepsForData = (deployment: Deployment): Steps =>
+      isBack
+        ? t('Find out why the server started without its data.')
+        : restoreBeforeClients(loss?.fix(deployment, loss.servers));
     return {
       certainty: certaintyIf({ proven: isExact, likely: !matchesOnlyByTime }),
       // Its steps hold whichever client was refused.
@@ -41,12 +48,10 @@ export const newerZxid: Rule = {
       text: t('the client has seen a newer zxid than the servers have'),
       detail: matchesOnlyByTime
         ? t('The refusal matches only by its time, and may be that of another client.')
-        : fateOfData,
+        : (harmless?.text ?? fateOfData),
       fix: (deployment) => [
         matchesOnlyByTime && t("Check that the refused address is that of the client's host."),
-        isBack
-          ? t('Find out why the server started without its data.')
-          : restoreBeforeClients(loss?.fix(deployment, loss.servers)),
+        harmless?.steps ?? stepsForData(deployment),
       ],
       evidence: [
         asEvidence(first, t('a client that is ahead of the server was refused'), messages.length),
