@@ -92,7 +92,7 @@ ${numberedSteps(repairData(oneOut, server1), 0, 3)}
 
 The copy takes the directories that the last run logged, even if a collected zoo.cfg names others. The comparison reads the archives as they are, and needs no server. It names a damaged file. Copies of running servers are taken at different moments, so it is normal for one to be behind.
 
-One of the repairs below follows. The last step is always: ${flatSteps(repairData(oneOut, server1)).at(-1).text}
+One of the repairs below follows. If the cause is not proven, a short answer ends here, and \`--incident N\`, \`--all\`, the JSON and *Repair* on the page of the finding have the rest. The last step is always: ${flatSteps(repairData(oneOut, server1)).at(-1).text}
 
 ### Start without a quorum
 

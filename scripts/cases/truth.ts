@@ -2,6 +2,7 @@ import { checkComplaint, checkWitnesses } from './checks/correlate.ts';
 import { checkHover, checkPivot } from './checks/editor.ts';
 import { checkCause, checkNoAlarm, checkSession } from './checks/causes.ts';
 import { type Failure, type Failures, wrong } from './checks/failure.ts';
+import { guessedRepairs } from './checks/guesses.ts';
 import { checkHistory } from './checks/history.ts';
 import { checkPlannedWork } from './checks/plannedWork.ts';
 import { checkPreceded } from './checks/precedingAction.ts';
@@ -40,7 +41,7 @@ const CHECKS = {
 };
 
 /** What must hold for every case. Each lists its violations. */
-const PROPERTIES = { wording: secondWordings, place: hostCommands };
+const PROPERTIES = { wording: secondWordings, place: hostCommands, guess: guessedRepairs };
 
 type CheckName = keyof typeof CHECKS;
 

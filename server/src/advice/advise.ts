@@ -1,26 +1,36 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
-import type { IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
+import type { Certainty, IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
 import { type Deployment, deploymentOf } from './deployment.ts';
+import { countUpToTest } from './guesses.ts';
 import { placeCommands } from './places.ts';
 import { withSafeStarts } from './safeStarts.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
 
-/**
- * Builds the advice for some servers, as it appears in the JSON output. `stillOut` are the servers known to
- * be unavailable.
- */
+interface Circumstances {
+  /** That of the cause which the advice is for. */
+  readonly certainty?: Certainty;
+  /** The servers known to be unavailable. */
+  readonly stillOut?: readonly Server[];
+}
+
+/** Builds the advice for some servers, as it appears in the JSON output. */
 export async function advise(
   advice: Advice,
   servers: readonly Server[],
   cluster: Cluster,
-  stillOut: readonly Server[] = [],
+  { certainty = 'proven', stillOut = [] }: Circumstances = {},
 ): Promise<Pick<IncidentCause, 'fix' | 'steps'>> {
   const deployment = await deploymentOf(cluster, stillOut);
   const all = flatSteps(advice(deployment, servers));
   const immediate = all.filter(({ needsNewLogs }) => !needsNewLogs);
   const wanted = immediate.length > 0 && cluster.coverage.isSparse ? immediate : all;
   const complete = withCollectCommand(withSafeStarts(wanted, deployment), deployment);
-  const steps = placeCommands(complete, deployment).map((step) => toProtocolStep(step, deployment));
+  const placed = placeCommands(complete, deployment);
+  const testCount = countUpToTest(placed, certainty);
+  const steps = placed.map((step, index): ShownStep => ({
+    ...toProtocolStep(step, deployment),
+    ...(index >= testCount && { awaitsProof: true }),
+  }));
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
 }
 

@@ -59,7 +59,7 @@ export const dataProcedure = (
 /** Offers a smaller repair before that of a procedure, but after its comparison. */
 export function tryFirst(shortcut: Steps, procedure: Steps): Steps {
   const steps = flatSteps(procedure);
-  const opening = steps.findLast((step) => step.isComparison ?? 'isFaultCheck' in step);
+  const opening = steps.findLast((step) => step.isComparison ?? step.isFaultCheck);
   return steps.map((step) => (step === opening ? [step, shortcut] : step));
 }
 

@@ -37,6 +37,10 @@ export interface AdviceStep {
   readonly client?: ClientPlace;
   /** Set on the comparison of the servers' data. Whatever can lose data comes after it. */
   readonly isComparison?: true;
+  /** Set on a later check that can still show that the repair is not needed. */
+  readonly isFaultCheck?: true;
+  /** Set if the step repairs another finding, whose cause is not proven. */
+  readonly restsOnGuess?: true;
   /** Set on the check that servers are available, which says nothing about their data. */
   readonly isServingCheck?: true;
   /** Set on the check that one server can connect to a port. */

@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import { borrowSteps } from '../advice/guesses.ts';
 import { sentences } from '../advice/step.ts';
 import { diagnoseDisruption, problemsOf } from '../diagnosis/diagnose.ts';
 import { hedged } from '../diagnosis/hedge.ts';
@@ -106,7 +107,7 @@ async function withServerProblem(
     label: t('Server unavailable'),
     text: problem.whyDown,
     detail: sentences(...problem.sentences.slice(1)),
-    fix: (deployment) => problem.fix(deployment, problem.servers),
+    fix: (deployment) => borrowSteps(problem.certainty, problem.fix(deployment, problem.servers)),
     evidence: [...problem.evidence, ...finding.evidence],
   });
 }
@@ -121,7 +122,7 @@ function withOutageCause(finding: Diagnosed<SessionFinding>, cluster: Cluster): 
     ...finding,
     ...(incident.laterFailure && { detail: sentences(finding.detail, laterFailureText(incident)) }),
     fix: (deployment, servers) => [
-      fix?.(deployment, serversWithCause(cause, incident)),
+      borrowSteps(cause.certainty, fix?.(deployment, serversWithCause(cause, incident))),
       finding.fix(deployment, servers),
     ],
   };

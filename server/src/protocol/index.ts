@@ -62,7 +62,7 @@ export { formatDelta, formatSpan, formatDuration } from './spans.ts';
 export type * from './methods.ts';
 export * from './page.ts';
 export * from './units.ts';
-export { stepText } from './steps.ts';
+export { stepsUpToTest, stepText } from './steps.ts';
 export { textWidth } from './textWidth.ts';
 export { truncated } from './truncated.ts';
 export { visibleText } from './visibleText.ts';

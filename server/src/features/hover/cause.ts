@@ -11,7 +11,7 @@ import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { ListedFinding, Step } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import { pageTargetOf } from '../../protocol/page.ts';
-import { stepText } from '../../protocol/steps.ts';
+import { stepsUpToTest, stepText } from '../../protocol/steps.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { incidents } from '../incidents/incidents.ts';
 import { MAX_ANALYSED_BYTES } from '../sessions/disruptions.ts';
@@ -70,7 +70,7 @@ const MAX_ADVICE_LENGTH = 240;
 function adviceRows(steps: readonly Step[]): Explanation['rows'] {
   const [first] = steps;
   if (!first) return [];
-  const fullAdvice = sentences(...steps.map(stepText));
+  const fullAdvice = sentences(...stepsUpToTest(steps).map(stepText));
   if (steps.length === 1 || fullAdvice.length <= MAX_ADVICE_LENGTH) return [[t('What to do'), fullAdvice]];
   const more = t('The list of incidents has all {0} steps.', steps.length);
   return [[t('What to do'), sentences(first.risk === undefined && first.words, more)]];

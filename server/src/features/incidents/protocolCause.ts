@@ -36,5 +36,5 @@ export const toProtocolCause = async (
   servers: cause.servers.map(toProtocolName),
   ...(cause.knownBug && { knownBug: cause.knownBug }),
   ...(cause.repair && { fixedAt: cause.repair.at }),
-  ...(await advise(adviceOf(cause, stillOut), affected, cluster, stillOut)),
+  ...(await advise(adviceOf(cause, stillOut), affected, cluster, { certainty: cause.certainty, stillOut })),
 });

@@ -15,6 +15,7 @@ import type {
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import { type FindingTarget, pageTargetOf } from '../../protocol/page.ts';
 import { type Statement, textsIn } from '../../protocol/statements.ts';
+import type { RepairPlace } from '../../protocol/steps.ts';
 import { type TrafficRow, trafficRows } from '../../protocol/traffic.ts';
 import type { FindingGroup } from '../findings/groups.ts';
 import { lengthText } from '../findings/recurrenceTexts.ts';
@@ -24,6 +25,7 @@ import {
   listField,
   locationText,
   type OutputStyle,
+  repairField,
   serverList,
   textField,
   toSecond,
@@ -78,10 +80,17 @@ export function findingBlock(group: FindingGroup, outputStyle: OutputStyle, numb
       ...quoteField(t('Evidence'), evidence),
       ...listField(t('Ruled out'), recurrence?.ruledOut ?? []),
       ...(recurrence ? [] : asideFields(example, statements)),
-      ...adviceFields({ ...example, cause }),
+      ...adviceFields({ ...example, cause }, repairPlaceIn(style)),
     ],
-    ...(style.isBrief && { folded: [...folded, ...quoteField(t('All evidence'), isCut ? story : [])] }),
+    ...(style.isBrief && {
+      folded: [...repairField(cause), ...folded, ...quoteField(t('All evidence'), isCut ? story : [])],
+    }),
   };
+}
+
+function repairPlaceIn({ isFull, isBrief, lacksFolds }: OutputStyle): RepairPlace {
+  if (isFull) return 'inline';
+  return isBrief && !lacksFolds ? 'fold' : 'elsewhere';
 }
 
 /** Cuts a block to its deciding row and its first step. A risky step is shown only with its procedure. */

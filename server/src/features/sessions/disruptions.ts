@@ -205,7 +205,7 @@ export async function toProtocolDisruption(
       words: text,
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),
       ...(decidingLine && { at: lineLocationOf(decidingLine) }),
-      ...(await advise(fix, servers, cluster)),
+      ...(await advise(fix, servers, cluster, { certainty })),
       ...(knownBug && { knownBug }),
     },
     ...titleFrom(plainLabel, client?.name, label),

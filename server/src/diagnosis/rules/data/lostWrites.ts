@@ -3,6 +3,7 @@ import { keepClientsRunning } from '../../../advice/clients.ts';
 import { findFormerVolumes, lookForFormerData, remountFormerVolumes } from '../../../advice/formerVolumes.ts';
 import { repairFiles, restore, survivorsOf } from '../../../advice/dataPlan.ts';
 import { type Deployment, formatTargets, serversOf } from '../../../advice/deployment.ts';
+import { borrowSteps } from '../../../advice/guesses.ts';
 import { hasClaimedVolumes, lacksClaims } from '../../../advice/pods.ts';
 import { sentences, type Steps } from '../../../advice/step.ts';
 import { readZxid } from '../../../zookeeper/ids.ts';
@@ -93,9 +94,15 @@ export const lostWrites: Rule = {
 };
 
 /** Finds the loss of data that the logs show, for the findings that follow from it. */
-export const findDataLoss = cached(async (cluster: Cluster): Promise<ProblemFinding | undefined> =>
-  (await hasLostData(cluster)) ? (await lostWrites.problems?.(cluster))?.[0] : undefined,
-);
+export const findDataLoss = cached(async (cluster: Cluster): Promise<ProblemFinding | undefined> => {
+  const loss = (await hasLostData(cluster)) ? (await lostWrites.problems?.(cluster))?.[0] : undefined;
+  return (
+    loss && {
+      ...loss,
+      fix: (deployment, servers) => borrowSteps(loss.certainty, loss.fix(deployment, servers)),
+    }
+  );
+});
 
 const serversIn = (rollbacks: readonly Rollback[]): Server[] =>
   [...new Set(rollbacks.map(({ resumed }) => resumed.line.server))].sort(

@@ -33,10 +33,13 @@ export const dataWiped = errorRule({
           dataProcedure(
             deployment,
             [
-              t(
-                'Check that dataDir of {0} is unchanged and its volume is mounted. If it was not, only correct that and restart.',
-                formatTargets(deployment, out),
-              ),
+              {
+                isFaultCheck: true,
+                text: t(
+                  'Check that dataDir of {0} is unchanged and its volume is mounted. If it was not, only correct that and restart.',
+                  formatTargets(deployment, out),
+                ),
+              },
               ifFolderIsGone(deployment, out),
               writeMyid(deployment, out, out[0]?.myid),
               restart(deployment, out, false),
