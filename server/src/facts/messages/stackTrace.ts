@@ -17,6 +17,10 @@ export const stackTraceOf = cached((message: Message): Promise<string> =>
   readLinesBelow(message).catch(() => ''),
 );
 
+/** Whether a learner logged an exception before the end of its sync, so that it had not begun to serve. */
+export const isBeforeServing = async (message: Message): Promise<boolean> =>
+  /\.(?:registerWithLeader|syncWithLeader)\(/.test(await stackTraceOf(message));
+
 /** The outer class that logged a record, without its package. */
 export const loggingClassOf = ({ fields }: Pick<Message, 'fields'>): string =>
   String(fields['class'] ?? '')

@@ -3,6 +3,7 @@ import { isAtMost, isBelow } from '../../log/compareKnown.ts';
 import type { Instant } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import type { PeerSign } from '../../log/server.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
@@ -10,6 +11,7 @@ import {
   type FollowedLeader,
   isSameEpoch,
   MAX_UNLOGGED_MS,
+  periodAt,
   type Server,
   isServing,
   USUAL_TIMING,
@@ -32,8 +34,11 @@ const PEER_KINDS: readonly ScannedKind[] = [
 ];
 
 /** Reads the lines of a server that show the states of its peers, in time order. */
-export async function signsOf({ logs, omissions }: Server, control: TaskControl): Promise<DatedPeerSign[]> {
+export async function signsOf(server: Server, control: TaskControl): Promise<DatedPeerSign[]> {
+  const { logs, omissions } = server;
   const all: DatedPeerSign[] = [];
+  const lastJoins = new Map<number, DatedPeerSign>();
+  const failedJoins = new Set<DatedPeerSign>();
   for (const datedLog of logs) {
     const { log, clock } = datedLog;
     for (const row of await scannedRows(datedLog, PEER_KINDS, omissions)) {
@@ -48,11 +53,21 @@ export async function signsOf({ logs, omissions }: Server, control: TaskControl)
           ? all.findLastIndex((other) => other.uri === log.uri && isJoin(other))
           : -1;
       if (start >= 0) all.splice(start, 1);
-      all.push({ uri: log.uri, line, at: clock.toInstant(stamp), ...sign });
+      const dated = { uri: log.uri, line, at: clock.toInstant(stamp), ...sign };
+      all.push(dated);
+      if (sign.kind !== 'joined') continue;
+      // A learner that connects again at once has not served. In a flood, the line about that loss may not be kept.
+      const previous = lastJoins.get(sign.serverId);
+      lastJoins.set(sign.serverId, dated);
+      if (!previous || Math.abs(dated.at - previous.at) >= SAME_EVENT_MS) continue;
+      failedJoins.add(previous);
+      // The leader's role or log ended before it could show the outcome of this attempt.
+      const isCutOff = isBelow(periodAt(server, dated.at)?.to, dated.at + SAME_EVENT_MS);
+      if (isCutOff && row.kind !== 'learner-synchronised') failedJoins.add(dated);
     }
     control.signal?.throwIfAborted();
   }
-  return all.sort((a, b) => a.at - b.at);
+  return all.filter((sign) => !failedJoins.has(sign)).sort((a, b) => a.at - b.at);
 }
 
 /** A followed leader, with the time from which the follower's role proves nothing. */

@@ -17,6 +17,7 @@ import { combineRoles, hasUnloggedRoles } from './combineRoles.ts';
 import { followedLeaders, type FollowedTerm, signsOf, withLostLeaders } from './followedLeaders.ts';
 import { differ } from './inferredRoles.ts';
 import { type Peer, type PeerObservation, observationsOf } from './peerObservations.ts';
+import { withoutRefusedJoins } from './refusedJoins.ts';
 
 /** The smallest usual ensemble. */
 const MIN_SERVERS = 3;
@@ -61,10 +62,11 @@ export async function inferFromPeers(
     server.coverage === 'none' ? { ...server, timeoutMs, pingMs } : server,
   );
   return {
-    members: await mapConcurrently(servers, 1, (server) => {
+    members: await mapConcurrently(servers, 1, async (server) => {
       if (server.myid === undefined || !hasUnloggedRoles(server, losses, end)) return server;
       const others = peers.filter((peer) => peer.server !== server);
-      return combineRoles(server, [...observationsOf(server, others), ...ownLastLine(server)], others, end);
+      const observations = await withoutRefusedJoins(observationsOf(server, others), server);
+      return combineRoles(server, [...observations, ...ownLastLine(server)], others, end);
     }),
     followedLeaders: new Map(
       (haveAllLogs ? [] : peers).flatMap(({ followed }) => followed.map((entry) => [entry.period, entry])),

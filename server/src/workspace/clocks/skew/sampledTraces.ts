@@ -11,6 +11,8 @@ import type { LogFacts } from '../../nodes/logFacts.ts';
 interface ByteRange {
   readonly from: number;
   readonly to: number;
+  /** Set if it is the end of a long group, whose middle is not read. */
+  readonly followsGap?: true;
 }
 
 /** How many groups of role changes are sampled at each end of a log. */
@@ -50,9 +52,11 @@ export async function sampledTraces(
   );
   return log.read(async (source) => {
     const traces: MessageTrace[][] = [];
-    for (const { from, to } of rangesAround(offsets, source.size)) {
+    for (const { from, to, followsGap } of rangesAround(offsets, source.size)) {
       const range = { from: from === 0 ? 0 : await lineAfter(source, from), to, line: 0 };
-      traces.push(tracesOf(rowsOf((await searchMessages(source, dialect, texts, range, control)).table)));
+      const found = tracesOf(rowsOf((await searchMessages(source, dialect, texts, range, control)).table));
+      // A server that keeps retrying may have sent the same message in the gap, and its peers logged that one.
+      traces.push(followsGap ? found.filter(({ side }) => side !== 'cause') : found);
     }
     return traces.flat();
   });
@@ -73,7 +77,7 @@ function rangesAround(offsets: readonly number[], size: number): ByteRange[] {
     if (to - from <= 2 * END_BYTES) return { from, to };
     return [
       { from, to: from + END_BYTES },
-      { from: to - END_BYTES, to },
+      { from: to - END_BYTES, to, followsGap: true },
     ];
   });
 }

@@ -6,7 +6,7 @@ import type { Advice } from '../../../../advice/step.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
 import { asEvidence } from '../../../../facts/evidence.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
-import { stackTraceOf } from '../../../../facts/messages/stackTrace.ts';
+import { isBeforeServing } from '../../../../facts/messages/stackTrace.ts';
 import { capitalised, formatServerTime, serverName } from '../../../../facts/names.ts';
 import { isDefect } from '../../../../facts/outages/defects.ts';
 import { isSuperseded, fullText } from '../../../../facts/peers/joinLog.ts';
@@ -170,10 +170,7 @@ const checks: Advice = (deployment) => [
 async function isJoinTimeout(message: Message): Promise<boolean> {
   const text = fullText(message);
   if (message.kind === 'init-limit-too-small') return true;
-  return (
-    text.includes('Read timed out') &&
-    /\.(?:registerWithLeader|syncWithLeader)\(/.test(await stackTraceOf(message))
-  );
+  return text.includes('Read timed out') && (await isBeforeServing(message));
 }
 
 /** Finds the repair: the server that timed out was restarted, and all servers now run with a longer limit. */
