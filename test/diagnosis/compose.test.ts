@@ -166,8 +166,8 @@ shop-zookeeper-1   zookeeper   "/start"  zookeeper   3 minutes ago   Exited (137
       [`${id}/${id}-json.log`]: records.join(''),
       [`${id}/config.v2.json`]: JSON.stringify({ StreamConfig: {}, State: state, ID: id, Name: '/zk' }),
     });
-    assert.match(advice, /\$ docker start zk\n.*\$ docker exec zk sh -c 'printf srvr/);
-    assert.doesNotMatch(advice, /compose/);
+    assert.match(advice, /\$ docker exec zk sh -c 'printf srvr/);
+    assert.doesNotMatch(advice, /compose|\$ docker start/);
   });
 });
 
@@ -189,10 +189,7 @@ describe('a copied myid', () => {
   it('is repaired on its own service, without exec before the start', async () => {
     const advice = await adviceFor('duplicate-id/myid', files);
     assert.match(advice, /^Set ZOO_MY_ID of zoo3 /);
-    assert.match(
-      advice,
-      /--volumes-from \$\(docker compose ps -aq zoo3\) .* \/data\/myid \/data\/myid\.old\n/,
-    );
+    assert.match(advice, /--volumes-from \$\(docker compose ps -aq zoo3\) .* 'echo OWN_ID > \/data\/myid'\n/);
     assert.match(advice, /\$ docker compose up -d --no-deps zoo3\n.*\$ docker compose exec zoo3 [^\n]*$/);
     assert.doesNotMatch(advice, /zoo2|server 2|exec[^]*Restart/);
   });

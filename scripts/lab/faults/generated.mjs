@@ -26,7 +26,7 @@ function generateConfigAtStart(server) {
 /** The lab's host keeps its files, and reads its environment at each start. */
 const keepVolumes = {
   sentence:
-    /^(?:Check that the data is on a persistent|If it is not, first copy|Work on the files from|If it has none,|A changed environment needs) /,
+    /^(?:Check that the data is on a persistent|If it is not, first copy|Work on the files from|If it has none,|A changed environment needs|For that, rename the old|Then stop and remove the old) /,
   act: nothingToDo,
 };
 

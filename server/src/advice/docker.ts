@@ -1,4 +1,5 @@
 // Builds the commands of Docker and Compose. They are typed in the folder of the Compose file.
+import { t } from '#translate';
 import type { Container } from '../facts/containers/containers.ts';
 import { hasExitedAtEnd } from '../facts/containers/finalEnds.ts';
 import {
@@ -9,7 +10,7 @@ import {
   type Targets,
 } from './deployment.ts';
 import { asOneProgram, joinCommands, nameArg, needsShell, shellArguments } from './shell.ts';
-import type { LaunchVerb } from './step.ts';
+import { type LaunchVerb, sentences } from './step.ts';
 
 /** How commands address a container. `name` is safe for a shell, and may be a placeholder. */
 export interface Address {
@@ -106,6 +107,15 @@ export function launchContainers(verb: LaunchVerb, addresses: readonly Address[]
     ? `docker compose stop ${all(serviceOf)}`
     : `docker stop ${idsOf(addresses)}`;
 }
+
+/** Says how to replace a container without Compose. The new one exists first, because --rm deletes unused volumes. */
+export const newContainerText = (): string =>
+  sentences(
+    t('A changed environment needs a new container.'),
+    t(
+      'For that, rename the old one, and repeat its docker run as docker create, with the new values and --volumes-from the old one. Then stop and remove the old one, and start the new one.',
+    ),
+  );
 
 /** Repeats a command for each container. Where a name is unknown, there is one command with a placeholder. */
 export function forEachContainer(

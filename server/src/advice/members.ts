@@ -99,7 +99,7 @@ export function addClientPort(deployment: Deployment, servers: readonly Server[]
   return [editServerLines(deployment, servers, change), restartStep(deployment, servers), check];
 }
 
-/** Gives servers their own ids. An image writes the myid file only if it is missing. */
+/** Gives servers their own ids. Most images keep an existing myid file, and Bitnami's does not replace a missing one. */
 export function correctMyid(deployment: Deployment, servers: readonly Server[]): Steps {
   const { myidField, runsIn } = distributionIn(deployment, servers);
   if (runsIn !== 'container' || myidField === undefined)
@@ -112,8 +112,12 @@ export function correctMyid(deployment: Deployment, servers: readonly Server[]):
   return [
     { text: t('Set {0} of {1} to the N of its own server.N line.', myidField, names), servers },
     {
-      text: t('Set myid in dataDir of {0} aside. The image writes it only if it is missing.', names),
-      command: shell`mv ${file} ${file}.old`,
+      text: t(
+        'Write that N into the file myid in dataDir of {0} too, because the image may keep the old file.',
+        names,
+      ),
+      // Each server needs another id.
+      command: servers.length === 1 ? shell`echo OWN_ID > ${file}` : undefined,
       servers,
     },
   ];

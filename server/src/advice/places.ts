@@ -46,10 +46,11 @@ const needOf = (command: string): Need =>
 export function placeCommands(steps: readonly AdviceStep[], deployment: Deployment): AdviceStep[] {
   const exited = new Set(deployment.members.filter(mayHaveExited));
   let isAnyStarted = false;
-  return steps.map((step) => {
+  return steps.map((step, index) => {
     const hasExited = (member: DeployedServer | undefined): boolean =>
       member ? exited.has(member) : !isAnyStarted;
-    const placed = placeCommand(step, deployment, hasExited);
+    const isUseless = mayKeepOldEnvironment(step, steps.slice(0, index), deployment);
+    const placed = isUseless ? { ...step, command: undefined } : placeCommand(step, deployment, hasExited);
     const isStart = step.isStart === true || (step.launch ?? 'stop') !== 'stop';
     isAnyStarted ||= isStart;
     for (const member of membersIn(deployment, step.servers ?? 'all'))
@@ -57,6 +58,17 @@ export function placeCommands(steps: readonly AdviceStep[], deployment: Deployme
       else if (isStart) exited.delete(member);
     return placed;
   });
+}
+
+/** `docker start` and `docker restart` keep the environment, which any step without a command may have changed. */
+function mayKeepOldEnvironment(
+  { launch, servers = [] }: AdviceStep,
+  earlier: readonly AdviceStep[],
+  deployment: Deployment,
+): boolean {
+  if (launch === undefined || launch === 'stop') return false;
+  const isPlainDocker = addressesIn(deployment, servers).some(({ isCompose }) => !isCompose);
+  return isPlainDocker && earlier.some((step) => step.command === undefined && step.launch === undefined);
 }
 
 /** Whether the container of a server, or of one without a log, may not run at a step. */

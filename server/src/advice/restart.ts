@@ -14,7 +14,7 @@ import {
   type DeployedServer,
   type Targets,
 } from './deployment.ts';
-import { addressesIn } from './docker.ts';
+import { addressesIn, newContainerText } from './docker.ts';
 import { hasClaimedVolumes } from './pods.ts';
 import { fourLetterCommand, hostArg, joinCommands, nameArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep, type LaunchVerb, type Steps } from './step.ts';
@@ -157,7 +157,7 @@ function containerMethodText(deployment: Deployment, targets: Targets, verb: Lau
     );
   return addressesIn(deployment, targets)[0]?.isCompose
     ? t('If Compose replaces the container, that keeps its volumes, but deletes its log.')
-    : t('A changed environment needs a new container, with the same data volumes.');
+    : newContainerText();
 }
 
 /** The commands for more servers would not fit a line, so they get a loop. */
@@ -362,6 +362,7 @@ export function restartChangedServers(deployment: Deployment, expected: readonly
           'Restart the servers that you changed one at a time, those that are out first and the leader last.',
         ),
         warning,
+        addressesIn(deployment, 'all')[0]?.isCompose === false && newContainerText(),
       ),
       isStart: true,
       risk: warning === undefined ? undefined : 'outage',

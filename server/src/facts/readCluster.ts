@@ -94,7 +94,7 @@ export async function readCluster(
     const mayBeStandalone =
       (realMembers.length === 1 || periods.some(({ role }) => role === 'standalone')) &&
       !periods.some(({ role }) => QUORUM_ROLES.has(role));
-    const container = await readContainer(node, descriptions, ensemble);
+    const container = await readContainer(node, serverLogs, descriptions, ensemble);
     const lastStart = periods.findLast(({ role }) => role === 'starting');
     const server: Server = {
       node: node.name,

@@ -5,7 +5,7 @@ import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import { BUNDLE_EXTENSION, parseBundleUri } from '../../protocol/documentUris.ts';
-import { type ContainerStatement, isContainerId, labelOn } from '../../zookeeper/docker/statements.ts';
+import { type ContainerStatement, labelOn } from '../../zookeeper/docker/statements.ts';
 
 /** A container outside Kubernetes. All names are untrusted text. */
 export interface Container {
@@ -22,6 +22,10 @@ export type LocatedStatement = ContainerStatement & { readonly uri: string };
 
 export interface StatedContainer extends Container {
   readonly statements: readonly LocatedStatement[];
+  /** The name that the statements have for it, with its project. */
+  readonly wholeName?: string | undefined;
+  /** True if a description has the id that its log shows. */
+  readonly isIdentified?: boolean;
 }
 
 /** The end of a container's process, on the clock of its log. */
@@ -61,28 +65,11 @@ export function containerOfLabel(label: string, labels: readonly string[], host?
   return { isCompose: true, label, ...(isService ? { service: stem } : { name: label }) };
 }
 
+/** For a label that is known to be the whole name. It does not show where the service begins. */
+export const containerOfWholeName = (label: string): Container => ({ isCompose: true, label, name: label });
+
 export const containerOfState = ({ name, service }: ContainerStatement): Container => ({
   isCompose: service !== undefined,
   name,
   service,
 });
-
-/** Whether a statement is about the container that has a label. */
-export function isAboutLabel(
-  { name, service, kind, isUnhealthy }: ContainerStatement,
-  label: string,
-): boolean {
-  if (name === label) return true;
-  const stem = label.replace(/[-_]\d+$/, '');
-  if (kind === 'event' && isUnhealthy) return name === stem || name.endsWith(`-${label}`);
-  if (service !== undefined) return service === stem && name.endsWith(label);
-  // Compose 1 puts the project before the name.
-  return name.slice(name.indexOf('_') + 1) === label;
-}
-
-/** Whether a statement is about the container that has one of some names. An id is better evidence than a name. */
-export function isAboutNames({ name, aliases }: ContainerStatement, names: readonly string[]): boolean {
-  const ids = names.filter(isContainerId);
-  const hasIds = ids.length > 0 && aliases.some(isContainerId);
-  return [name, ...aliases].some((own) => (hasIds ? ids : names).includes(own));
-}

@@ -2,16 +2,27 @@
 import type { Cluster } from '../cluster.ts';
 import { isServerUnit } from '../ends/endReport.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
-import { type Container, containerOfLabel, containerOfState, labelOfLog } from './containers.ts';
+import {
+  type Container,
+  containerOfLabel,
+  containerOfState,
+  containerOfWholeName,
+  labelOfLog,
+} from './containers.ts';
 import { labelsOf, readDescriptions } from './readContainers.ts';
 
 /** Returns the container of a client, if Compose printed its log. */
 export function containerOfClient(
   client: ClientLog | undefined,
-  { ensemble }: Cluster,
+  { ensemble, servers }: Cluster,
 ): Container | undefined {
   const label = client && labelOfLog(client.log);
-  return label === undefined ? undefined : containerOfLabel(label, labelsOf(ensemble));
+  if (label === undefined) return undefined;
+  const hasProjectInLabels = servers.some(
+    ({ container }) =>
+      container?.label === container?.wholeName && /-[^-]{1,250}-1$/.test(container?.label ?? ''),
+  );
+  return hasProjectInLabels ? containerOfWholeName(label) : containerOfLabel(label, labelsOf(ensemble));
 }
 
 /** Lists the containers of ZooKeeper that printed only the output of their start script, or are only described. */

@@ -4,9 +4,11 @@ import type { Attachment } from '../../files/attachment.ts';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { cached } from '../../log/cached.ts';
-import { findText, type OnLines } from '../../reading/search/findText.ts';
+import { DAY_MS } from '../../protocol/units.ts';
+import { findText, type FoundLine, type OnLines } from '../../reading/search/findText.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 import { decodeText } from '../../reading/text/decodeText.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
@@ -16,24 +18,29 @@ import type { Omissions } from '../omissions.ts';
 import {
   containerOfLabel,
   containerOfState,
-  isAboutLabel,
-  isAboutNames,
+  containerOfWholeName,
   labelOfLog,
   type LocatedStatement,
   type StatedContainer,
 } from './containers.ts';
+import { hasSameId, isAboutNames, statementsAbout, wholeNameOf } from './matchStatements.ts';
 
 const MAX_DESCRIPTION_BYTES = 16 << 20;
 const DOCKER_LOG = /[\da-f]{64}-json\.log/;
 
 const statesOfFile = cached(async ({ uri, read }: Attachment): Promise<LocatedStatement[]> => {
-  const text = decodeText(
-    await read((source) => bytesAt(source, 0, Math.min(source.size, MAX_DESCRIPTION_BYTES))),
-  );
-  return statesIn(text).map((state) => ({ ...state, uri }));
+  const bytes = await read((source) => bytesAt(source, 0, MAX_DESCRIPTION_BYTES + 1));
+  if (bytes.length > MAX_DESCRIPTION_BYTES)
+    throw new Error(t('a description of containers may have at most 16 MiB'));
+  return statesIn(decodeText(bytes)).map((state) => ({ ...state, uri }));
 });
 
 const NEEDLES = STATEMENT_TEXTS.map((text) => Buffer.from(text));
+
+const MAX_STATEMENT_BYTES = 1_000;
+
+const textAt = async (file: Pick<LogFile, 'read'>, offset: number): Promise<string> =>
+  decodeText(await file.read((source) => bytesAt(source, offset, MAX_STATEMENT_BYTES)));
 
 /** Finds Compose's own lines in the file that holds a log or a script's output. */
 export const statementsInFile = cached(
@@ -44,12 +51,16 @@ export const statementsInFile = cached(
       const statement = STATEMENT_TEXTS.some((part) => text.includes(part)) && statementOn(text, line);
       if (statement) found.push({ ...statement, uri });
     };
+    let last: FoundLine | undefined;
     const onLines: OnLines = (lines) => {
       for (const { bytes, line } of lines) if (bytes) add(decodeText(bytes), line);
+      last = lines.at(-1);
     };
     if (file.notesText !== undefined) file.notesText.split(/\r\n|\r|\n/).forEach(add);
     else if (file.search) await file.search.find(NEEDLES, onLines);
     else await file.read((source) => findText(source, NEEDLES, onLines));
+    // A search gives no bytes for a last line without a line end.
+    if (last && !last.bytes) add(await textAt(file, last.offset), last.line);
     return found;
   },
 );
@@ -75,21 +86,48 @@ export const labelsOf = cached(({ roster, clients = [] }: Ensemble): string[] =>
   return [...new Set(logs.flatMap((log) => labelOfLog(log) ?? []))];
 });
 
+/** Whether a container ended before the first record of some logs. An assumed time zone may be a day off. */
+export async function endedBeforeLogs(
+  { finishedAt, exitCode }: LocatedStatement,
+  logs: readonly DatedLog[],
+): Promise<boolean> {
+  if (finishedAt === undefined || exitCode === undefined || logs.length === 0) return false;
+  for (const { log, clock } of logs) {
+    const range = (await log.timeIndex().catch(() => undefined))?.range;
+    const marginMs = clock.zone.assumed ? DAY_MS : 0;
+    if (!range || finishedAt - clock.offsetMs >= clock.toInstant(range.min) - marginMs) return false;
+  }
+  return true;
+}
+
 /** Finds the container that wrote some logs. Undefined if neither their lines, their path nor a description show one. */
 export async function readContainer(
   { logs, facts }: Pick<RosterNode, 'logs' | 'facts'>,
-  descriptions: readonly LocatedStatement[],
+  datedLogs: readonly DatedLog[],
+  allDescriptions: readonly LocatedStatement[],
   ensemble: Ensemble,
 ): Promise<StatedContainer | undefined> {
   const hosts = facts.flatMap(({ trait, value }) => (trait === 'host' ? value : []));
+  const descriptions: LocatedStatement[] = [];
+  // A container that runs again may have written the logs since.
+  for (const description of allDescriptions)
+    if (description.isRestarted || !(await endedBeforeLogs(description, datedLogs)))
+      descriptions.push(description);
+  const isIdentified = descriptions.some((description) => hasSameId(description, hosts));
   const labelled = logs.filter((log) => labelOfLog(log) !== undefined);
   const label = labelled.map(labelOfLog).at(-1);
   if (label !== undefined) {
     const files = new Set(labelled.map((log) => log.sharedFile?.() ?? log));
     // An unreadable log is reported elsewhere.
     const printed = await Promise.all([...files].map((file) => statementsInFile(file).catch(() => [])));
-    const statements = [...printed.flat(), ...descriptions].filter((each) => isAboutLabel(each, label));
-    return { ...containerOfLabel(label, labelsOf(ensemble), hosts.at(-1)), statements };
+    const all = [...printed.flat(), ...descriptions];
+    const identity = { label, labels: labelsOf(ensemble), hosts };
+    const wholeName = wholeNameOf(identity, all);
+    const container =
+      wholeName === label
+        ? containerOfWholeName(label)
+        : containerOfLabel(label, identity.labels, hosts.at(-1));
+    return { ...container, wholeName, isIdentified, statements: statementsAbout(identity, all) };
   }
   const engineLog = logs.find(({ uri }) => DOCKER_LOG.test(uri));
   const name = engineLog?.stated?.program;
@@ -98,6 +136,11 @@ export async function readContainer(
   const matches = descriptions.filter((each) => isAboutNames(each, names));
   const [first] = matches;
   if (first && matches.every((other) => other.name === first.name))
-    return { ...containerOfState(first), statements: matches };
+    return {
+      ...containerOfState(first),
+      wholeName: first.name,
+      isIdentified: isIdentified || name !== undefined,
+      statements: matches,
+    };
   return engineLog && { isCompose: false, name, statements: [] };
 }

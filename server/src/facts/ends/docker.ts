@@ -11,13 +11,15 @@ import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isPartlyLogged, type Server } from '../cluster.ts';
+import { type ContainerEnd, type LocatedStatement, type StatedContainer } from '../containers/containers.ts';
+import { statementsAbout } from '../containers/matchStatements.ts';
 import {
-  type ContainerEnd,
-  isAboutLabel,
-  type LocatedStatement,
-  type StatedContainer,
-} from '../containers/containers.ts';
-import { labelsOf, readContainer, readDescriptions, statementsInFile } from '../containers/readContainers.ts';
+  endedBeforeLogs,
+  labelsOf,
+  readContainer,
+  readDescriptions,
+  statementsInFile,
+} from '../containers/readContainers.ts';
 import { periodsInRole } from '../roles/periods.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
 import { type EndReport, endOfExitCode, isServerUnit, REPORT_SLACK_MS } from './endReport.ts';
@@ -27,11 +29,11 @@ const MAX_LAUNCH_MS = 2 * MINUTE_MS;
 
 /** Dates the ends of a container by its logs. `startedAt` is the last start that these show. */
 export async function dateEnds(
-  { statements }: StatedContainer,
+  { statements, isIdentified }: StatedContainer,
   logs: readonly DatedLog[],
   startedAt?: Instant,
 ): Promise<ContainerEnd[]> {
-  const exits = statements.filter(({ exitCode }) => exitCode !== undefined);
+  const exits = withoutEchoes(statements).filter(({ exitCode }) => exitCode !== undefined);
   const lastAt = exits.length > 0 ? await lastRecordTime(logs) : undefined;
   if (lastAt === undefined) return [];
   const ends: ContainerEnd[] = [];
@@ -41,10 +43,17 @@ export async function dateEnds(
     // The state of a container that runs again does not say which run ended.
     if (at === undefined || (statement.kind === 'state' && statement.isRestarted && !exactAt)) continue;
     const isExact = exactAt !== undefined;
+    // Only its id shows that a container whose times do not fit the log is the same one.
+    const hasOtherTimes = !isExact && statement.startedAt !== undefined && startedAt !== undefined;
+    if ((hasOtherTimes && !isIdentified) || (await endedBeforeLogs(statement, logs))) continue;
     ends.push({ statement, at, isExact, isFinal: at >= lastAt - (isExact ? REPORT_SLACK_MS : 0) });
   }
   return ends;
 }
+
+/** Compose may report one exit twice, by the label and then as a failed dependency. */
+const withoutEchoes = (statements: readonly LocatedStatement[]): LocatedStatement[] =>
+  statements.filter(({ isEcho, exitCode }, index) => !isEcho || statements[index - 1]?.exitCode !== exitCode);
 
 async function lastRecordTime(logs: readonly DatedLog[]): Promise<Instant | undefined> {
   const times: number[] = [];
@@ -134,8 +143,11 @@ async function endsWithoutLog({ ensemble, servers }: Cluster): Promise<EndReport
   for (const file of ensemble.roster.attachments) {
     const label = file.kind === 'output' && file.stated?.isLabel && file.stated.host;
     if (!label || labelsOf(ensemble).includes(label)) continue;
-    for (const statement of [...(await statementsInFile(file).catch(() => [])), ...descriptions])
-      if (isAboutLabel(statement, label)) statements.add(statement);
+    const all = [...(await statementsInFile(file).catch(() => [])), ...descriptions];
+    for (const statement of withoutEchoes(
+      statementsAbout({ label, labels: labelsOf(ensemble), hosts: [] }, all),
+    ))
+      statements.add(statement);
   }
   return [...listsBy([...statements], ({ name }) => name).values()].flatMap((own) =>
     own.flatMap((statement) => reportOf(statement, own) ?? []),
@@ -146,7 +158,7 @@ async function endsWithoutLog({ ensemble, servers }: Cluster): Promise<EndReport
 export async function endsOfClientContainer(client: ClientLog, { ensemble }: Cluster): Promise<EndReport[]> {
   // The servers' containers are read first, and report an unreadable description.
   const descriptions = await readDescriptions(ensemble);
-  const container = await readContainer({ logs: [client.log], facts: [] }, descriptions, ensemble);
+  const container = await readContainer({ logs: [client.log], facts: [] }, [client], descriptions, ensemble);
   const ends = container ? await dateEnds(container, [client]) : [];
   return ends.flatMap((end) => {
     const report = reportOf(end.statement, container?.statements ?? []);

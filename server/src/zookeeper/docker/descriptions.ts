@@ -1,5 +1,5 @@
 // Reads the output of `docker inspect` or `docker compose ps`, and the engine's `config.v2.json`.
-import { type ContainerStatement, statementOn } from './statements.ts';
+import { type ContainerStatement, findJsonStart, statementOn } from './statements.ts';
 
 /** The fields that are read. Any of them may be missing, or have another type. */
 interface Description {
@@ -23,8 +23,12 @@ const asTime = (value: unknown): number | undefined => asPositive(Date.parse(asT
 /** Reads the states in such a file. Throws a `SyntaxError` if its JSON is cut off. */
 export function statesIn(text: string): ContainerStatement[] {
   const lines = text.split('\n');
-  if (!/^\s*[[{]/.test(text)) return lines.flatMap((row, line) => statementOn(row, line) ?? []);
-  const all = [JSON.parse(text) as Description | null].flat();
+  const start = findJsonStart(lines);
+  if (start < 0) return lines.flatMap((row, line) => statementOn(row, line) ?? []);
+  // The next prompt may follow.
+  const end = lines.findLastIndex((row) => /[\]}]$/.test(row.trimEnd()));
+  const json = lines.slice(start, end + 1).join('\n');
+  const all = [JSON.parse(json) as Description | null].flat();
   const stateLines = lines.flatMap((row, line) => (row.includes('"OOMKilled":') ? line : []));
   return all
     .filter((description) => description?.State?.OOMKilled !== undefined)
@@ -52,6 +56,7 @@ function stateOf(
   return {
     kind: 'state',
     name,
+    hasWholeName: true,
     aliases: [asText(Id ?? ID)?.slice(0, 12), asText(Config?.Hostname)].flatMap((alias) => alias ?? []),
     service: asText(Config?.Labels?.['com.docker.compose.service']),
     ...quote(isOomKilled ? 'OOMKilled' : 'ExitCode', lines, stateLine),
