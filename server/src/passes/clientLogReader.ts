@@ -155,7 +155,7 @@ export class ClientLogReader {
       ...(this.#programs.size > 0 && { programs: [...this.#programs] }),
       ...(this.#writers.size > 0 && { writers: [...this.#writers.values()] }),
       ...(droppedUntil !== undefined && { droppedUntil }),
-      lastStamp: await this.#stampBefore(this.#source.size),
+      lastStamp: await this.#stampBefore(this.#source.size, Number.MAX_SAFE_INTEGER),
     };
   }
 
@@ -224,7 +224,7 @@ export class ClientLogReader {
   async #addDiskFull({ line, offset }: Hit, { headerStamp }: RawLine): Promise<void> {
     if (this.#diskFull.length >= MAX_DISK_FULL) return;
     const isHeader = Number.isFinite(headerStamp);
-    const stamp = isHeader ? headerStamp : await this.#stampBefore(offset);
+    const stamp = isHeader ? headerStamp : await this.#stampBefore(offset, line);
     if (stamp !== undefined && (isHeader || stamp !== this.#diskFull.at(-1)?.stamp))
       this.#diskFull.push({ line, stamp });
   }
@@ -271,12 +271,16 @@ export class ClientLogReader {
   }
 
   /** Finds the timestamp of a line's record. Undefined if it has none. */
-  async #stampOf({ offset, own }: Hit, raw: RawLine, { isExported }: Message): Promise<Stamp | undefined> {
+  async #stampOf(
+    { line, offset, own }: Hit,
+    raw: RawLine,
+    { isExported }: Message,
+  ): Promise<Stamp | undefined> {
     if (Number.isFinite(raw.headerStamp)) return raw.headerStamp;
     // A line with a time in another layout does not belong to the record above it.
     if (!isExported && LEADING_TIME.test(own?.text ?? raw.text)) return undefined;
     // An exception has no timestamp, and java.util.logging puts the date on the line above.
-    return raw.continuedStamp ?? this.#stampBefore(offset);
+    return raw.continuedStamp ?? this.#stampBefore(offset, line);
   }
 
   #keep(
@@ -318,8 +322,8 @@ export class ClientLogReader {
     for (const name of this.#clients.programsIn(text)) this.#programs.add(name);
   }
 
-  #stampBefore(offset: number): Promise<Stamp | undefined> {
-    return stampBefore(this.#source, this.#dialect, offset);
+  #stampBefore(offset: number, line: number): Promise<Stamp | undefined> {
+    return stampBefore(this.#source, this.#dialect, offset, line);
   }
 }
 

@@ -37,6 +37,20 @@ const stepsBackOfClient = cached(({ events, log }: ClientLog): (Span & { uri: st
   ),
 );
 
+/** Whether a client's line follows a step of its host's clock that is not corrected, so that its time is unknown. */
+export function isAfterHostStep(
+  { uri, line, instant }: { readonly uri: string; readonly line: number; readonly instant: number },
+  client: ClientLog,
+  { servers }: Cluster,
+): boolean {
+  if (servers.length === 0 || !client.parts.some(({ log }) => log.uri === uri)) return false;
+  const steppedAt = servers.find(({ node }) => node === client.host)?.clockSteppedAt;
+  if (steppedAt !== undefined && instant > steppedAt + STATE_TOLERANCE_MS) return true;
+  return stepsBackOfClient(client).some(
+    (step) => uri === step.uri && line >= step.line && instant <= step.to,
+  );
+}
+
 /** Whether a client's clock stepped before a disruption ended, so that its times do not fit the servers'. */
 export const isMisdated = cached(({ client, events, to }: Disruption, { servers }: Cluster): boolean => {
   if (!client || servers.length === 0) return false;

@@ -33,6 +33,7 @@ import { areWarningsWorthReading, findProblems } from './problems.ts';
 import { toProtocolName } from './protocolCause.ts';
 import { burstToIncident, toProtocolIncident } from './protocolIncident.ts';
 import { unusualInExcerpts } from './unusualInExcerpts.ts';
+import { withoutSteppedTimes } from './steppedTimes.ts';
 import { withUndated } from './undated.ts';
 
 interface IncidentsOptions extends IncidentsParams {
@@ -151,7 +152,9 @@ async function incidentsOfEnsemble(
     recurrences,
     incidents: concludedIncidents,
     ...(totalOutages !== undefined && { totalOutages }),
-    problems: concluded.filter((finding) => finding.findingType === 'problem'),
+    problems: concluded
+      .filter((finding) => finding.findingType === 'problem')
+      .map((problem) => withoutSteppedTimes(problem, cluster)),
   };
   return {
     summary: summarise(findings),

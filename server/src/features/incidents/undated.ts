@@ -12,6 +12,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
 import { chooseProblems } from './chooseProblems.ts';
 import { type LineNote, lineNotes } from './lineNotes.ts';
+import { asUndated } from './steppedTimes.ts';
 
 /**
  * Adds the problems that lines without a date show. Such lines are analysed in a stand-in, a copy of the log
@@ -149,20 +150,8 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
     line: lines[at.line]?.line ?? 0,
   });
   const { at, knownBug } = problem.cause;
-  // These would come from made-up times.
-  const {
-    verdict: _verdict,
-    beganBy: _by,
-    occurrenceFrom: _from,
-    occurrenceStarts: _starts,
-    ...rest
-  } = problem;
   return {
-    ...rest,
-    statements: problem.statements.filter(({ role }) => !['state', 'loss', 'before'].includes(role)),
-    from: 0,
-    to: 0,
-    undated: true,
+    ...asUndated(problem),
     cause: {
       ...problem.cause,
       ...(at && { at: toOriginalLine(at) }),

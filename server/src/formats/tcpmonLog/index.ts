@@ -18,6 +18,7 @@ export const tcpmonLog: LogFormat = {
     const dialect: Dialect = {
       name,
       timeBase: 'utc',
+      hasOffsets: true,
       resolution,
       ...(offset === undefined || canonicalZone(offset) === undefined ? {} : { writtenOffset: offset }),
       headerFinder: () => headerFinder,

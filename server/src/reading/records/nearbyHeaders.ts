@@ -58,20 +58,25 @@ const MAX_DISTANCE = 1 << 20;
 
 /**
  * Finds the last timestamp before the line that starts at a byte. Undefined if there is none within a MiB.
- * Rejects with an I/O error.
+ * A dialect that converts stamps by line needs the number of that `line`. Rejects with an I/O error.
  */
 export async function stampBefore(
   source: ByteSource,
   dialect: Dialect,
   offset: number,
+  line?: number,
 ): Promise<Stamp | undefined> {
   for (let distance = INITIAL_DISTANCE; ; distance *= 4) {
     const from = Math.max(0, offset - distance);
     const bytes = new Uint8Array(offset - from);
     const all = bytes.subarray(0, await source.read(bytes, from));
-    const finder = dialect.headerFinder();
+    const first = from === 0 ? 0 : all.indexOf(LF) + 1;
+    const finder =
+      dialect.restamp && line !== undefined
+        ? dialect.headerFinder(Math.max(0, line - all.subarray(first).filter((byte) => byte === LF).length))
+        : dialect.headerFinder();
     let last: Stamp | undefined;
-    for (let start = from === 0 ? 0 : all.indexOf(LF) + 1; start < all.length;) {
+    for (let start = first; start < all.length;) {
       const lineFeed = all.indexOf(LF, start);
       const end = lineFeed < 0 ? all.length : lineFeed;
       const at = finder.stampAt(all, start + byteOrderMark(all, start, end), end);

@@ -115,6 +115,10 @@ function zoneOf(
     const reason = t('set by you for "{0}"', setting.pattern);
     return { name: setting.value, reason, assumed: false, brief: t('set by you') };
   }
+  if (log.dialect.hasOffsets) {
+    const reason = t("because each timestamp has its own offset, which may not be the host's");
+    return { name: 'UTC', reason, assumed: false, brief: t('from timestamps') };
+  }
   if (timeBase === 'utc') {
     const reason = t('because the timestamps are Unix time');
     return { name: 'UTC', reason, assumed: false, brief: t('Unix time') };

@@ -5,21 +5,25 @@ import { hasSystemLog } from '../../../facts/attachments/attachments.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { runsInKubernetes } from '../../../facts/kubernetes/pods.ts';
 import { quietServersOf } from '../../../facts/setup/quietServers.ts';
+import { isMisdated } from '../../../facts/clocks/doubtfulLines.ts';
+import type { Disruption } from '../../../facts/sessions/disruption.ts';
 import type { Span } from '../../../log/instant.ts';
 
 /** Asks for the servers' logs of a client's failure with `request`, or for those that are missing. */
 export function serverLogStep(
-  { from, to }: Span,
+  failure: Span | Disruption,
   cluster: Cluster,
   request = addServerLogs(),
 ): AdviceStep | string | undefined {
+  const { from, to } = failure;
   const { servers, size, span } = cluster;
   // No further log exists. A note says how to get one next time.
   if (size > 0 && quietServersOf(cluster).length === size) return undefined;
   if (span && span.from > to && runsInKubernetes(cluster))
     return t("The pods' logs begin later. Only a log platform may have those of earlier pods.");
   if (!span || servers.length === 0) return askForLogs(request);
-  if (span.from > to || from > span.to)
+  const hasKnownTime = !('events' in failure && isMisdated(failure, cluster));
+  if (hasKnownTime && (span.from > to || from > span.to))
     return t(
       "The servers' logs have no line from that time. Check whether ZooKeeper was running then, and whether a log file is missing.",
     );
