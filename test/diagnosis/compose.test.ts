@@ -224,6 +224,34 @@ describe('a server without a client port', () => {
       command: /^docker compose up -d --no-deps --force-recreate zoo1$/,
     }));
 
+  const alone = (...lines: string[]): Record<string, string> => ({
+    'zookeeper.log': serverLog(
+      1,
+      '10:00:00 INFO QuorumPeerConfig: Reading configuration from: /etc/zookeeper/zoo.cfg',
+      '10:00:00.100 INFO QuorumPeerConfig: clientPort is not set',
+      '10:00:00.200 INFO ZooKeeperServerMain: Starting server',
+      ...lines,
+    ),
+  });
+  const LAST_SERVICE = '10:00:01 INFO ContainerManager: Using checkIntervalMs=60000 maxPerMinute=10000';
+
+  it('is found in the start of a standalone server', () =>
+    checkDiagnosis('config-mismatch/no-client-port', alone(LAST_SERVICE), {
+      certainty: 'proven',
+      words: /has no client port\. A standalone server/,
+      evidence: /clientPort is not set/,
+      fix: /;2181.*set clientPort=2181/,
+    }));
+
+  it('is not a standalone server that opened a port, loaded its data, or is still starting', async () => {
+    for (const lines of [
+      ['10:00:00.300 INFO NIOServerCnxnFactory: binding to port /0.0.0.0:2181', LAST_SERVICE],
+      ['10:00:00.300 INFO FileTxnSnapLog: Snapshotting: 0x0 to /data/version-2/snapshot.0', LAST_SERVICE],
+      [],
+    ])
+      await checkNoDiagnosis('config-mismatch/no-client-port', alone(...lines));
+  });
+
   it('is not one that has only a port for TLS', () =>
     checkNoDiagnosis('config-mismatch/no-client-port', withThread('(plain=disabled)(secure=0.0.0.0:2281)')));
 });

@@ -36,3 +36,16 @@ describe('the number of a system error', () => {
     assert.deepEqual(await answerTo('errno=113(Keine Route zum Zielrechner)'), english);
   });
 });
+
+it('a port in use is read in other languages too', () => {
+  for (const text of [
+    'Die Adresse wird bereits verwendet',
+    'Adresse déjà utilisée',
+    'アドレスは既に使用中です',
+    'Address in use',
+  ])
+    assert.equal(
+      withEnglishErrors(`BindException: ${text} (Bind failed)`),
+      'BindException: Address already in use (Bind failed)',
+    );
+});

@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import type { Server } from '../facts/cluster.ts';
+import { isStandaloneAtEnd } from '../facts/setup/clientPorts.ts';
 import { fileIn } from './data.ts';
 import {
   commonValue,
@@ -96,7 +97,11 @@ export function addClientPort(deployment: Deployment, servers: readonly Server[]
     command: fourLetterCommand('srvr', 'localhost', USUAL_CLIENT_PORT),
     servers,
   };
-  return [editServerLines(deployment, servers, change), restartStep(deployment, servers), check];
+  const edit = editServerLines(deployment, servers, change);
+  const mayLackLines = servers.every(isStandaloneAtEnd) && !distributionIn(deployment, servers).source;
+  const otherWay =
+    mayLackLines && t('Without such a line, set {0} instead.', `clientPort=${USUAL_CLIENT_PORT}`);
+  return [{ ...edit, text: sentences(edit.text, otherWay) }, restartStep(deployment, servers), check];
 }
 
 /** Gives servers their own ids. Most images keep an existing myid file, and Bitnami's does not replace a missing one. */

@@ -7,6 +7,7 @@ import { type Disruption, expiryOf } from '../../facts/sessions/disruption.ts';
 import { findPodEnds, findRolloutBehind } from '../../facts/sessions/podEnds.ts';
 import { type LoggedReaction, reactionsIn, reactionsTo } from '../../facts/sessions/reactions.ts';
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
+import { withCauses } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
@@ -14,7 +15,7 @@ import type { AffectedClient, Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { wereClientsDisturbed } from '../sessions/clientFailures.ts';
-import { disruptionsOfClients } from '../sessions/expiredSessions.ts';
+import { disruptionsOfClients, isDuringOutage, isInconclusive } from '../sessions/expiredSessions.ts';
 
 const MAX_NAMES = 4;
 
@@ -63,12 +64,20 @@ export async function withAffectedClients(
     ],
     ({ incident }) => incident,
   );
+  const unlisted = await findUnlisted(
+    disruptions.filter((disruption) => incidentsOf(disruption).length === 0),
+    clusterIncidents,
+  );
   const losses = disruptions.flatMap((disruption) => {
     const { client, outcome } = disruption;
     if (!client || isUnnamedClient(client) || client.log.quoted) return [];
     const { name, programName } = client;
     const loss = { name, ...(programName && { programName }), lostSession: outcome === 'expired' };
-    return incidentsOf(disruption).map((incident) => ({ incident, loss }));
+    const lostAt = disruption.events[0]?.at ?? disruption.from;
+    const behind = unlisted.has(disruption)
+      ? incidents.filter((incident) => isDuring(lostAt, incident)).slice(-1)
+      : incidentsOf(disruption);
+    return behind.map((incident) => ({ incident, loss }));
   });
   const byIncident = listsBy(losses, ({ incident }) => incident);
   return incidents.map((incident) => {
@@ -82,6 +91,22 @@ export async function withAffectedClients(
         }
       : incident;
   });
+}
+
+/** Each needs a diagnosis, so only the latest are examined. */
+const MAX_UNLISTED = 200;
+
+/** Finds the connections that were lost for good during an outage, and so are no problem of their own. */
+async function findUnlisted(
+  disruptions: readonly Disruption[],
+  incidents: ClusterIncidents,
+): Promise<Set<Disruption>> {
+  const candidates = disruptions
+    .filter(({ outcome, events }) => outcome !== 'survived' && events[0]?.wasConnected)
+    .filter((disruption) => isDuringOutage(disruption, incidents))
+    .slice(-MAX_UNLISTED);
+  const isUnexplained = (await withCauses(candidates, incidents.cluster)).map(isInconclusive);
+  return new Set(candidates.filter((_, index) => isUnexplained[index]));
 }
 
 /** An application may react this long before the servers notice an incident, or after its end. */

@@ -312,7 +312,7 @@ const isLasting = ({ outcome, events }: Disruption): boolean =>
   (outcome === 'refused' && events.filter(({ kind }) => FAILURES.has(kind)).length > 1);
 
 /** Whether a disruption began and ended with an outage, or is one of a burst of expiries. */
-function isDuringOutage(
+export function isDuringOutage(
   { events, from, to, end, outcome, outages, client }: Disruption,
   incidents: ClusterIncidents,
 ): boolean {

@@ -80,7 +80,7 @@ function changeByDetail(record: LogRecord): RoleChange | undefined {
   const { kind, message, fields } = record;
   if (kind === 'leader-gave-up' && String(fields['reason']).startsWith('Waiting for a quorum'))
     return { kind: 'lost', role: 'leading', hasNotServed: true };
-  if (kind === 'start-failed' && /Address (?:already )?in use/.test(exceptionOf(record)))
+  if (kind === 'start-failed' && exceptionOf(record).includes('Address already in use'))
     return { kind: 'end', isFromStartup: true, isPortTaken: true };
   if (kind === 'start-failed' && message.includes('AdminServer'))
     return { kind: 'end', isFromStartup: true, isAdminPortTaken: true };

@@ -1,7 +1,7 @@
 /**
  * The texts of system errors, by their number on Linux. The first is glibc's in English. The others are musl's, or
- * Chinese from glibc and Windows, which Java prints on a host with such a locale. Negative numbers are from
- * `getaddrinfo`.
+ * Chinese from glibc and Windows, which Java prints on a host with such a locale. A port in use
+ * has more languages, because it tells a second start from an outage. Negative numbers are from `getaddrinfo`.
  */
 const TEXTS: Readonly<Record<number, readonly [english: string, ...translations: string[]]>> = {
   1: ['Operation not permitted', '不允许的操作', '此項操作並不被允許'],
@@ -22,7 +22,33 @@ const TEXTS: Readonly<Record<number, readonly [english: string, ...translations:
   ],
   30: ['Read-only file system', '只读文件系统', '唯讀的檔案系統'],
   32: ['Broken pipe', '断开的管道', '管線損壞'],
-  98: ['Address already in use', '地址已在使用', '地址已被使用', '位址已經有在使用'],
+  98: [
+    'Address already in use',
+    '地址已在使用',
+    '地址已被使用',
+    '地址已使用',
+    '位址已經有在使用',
+    'Address in use',
+    'Adresa je užívána',
+    'Adressen er allerede i brug',
+    'Die Adresse wird bereits verwendet',
+    'La dirección ya se está usando',
+    'Osoite on jo käytössä',
+    'Adresse déjà utilisée',
+    'A cím már használatban van',
+    'Indirizzo già in uso',
+    'アドレスは既に使用中です',
+    '주소가 이미 사용 중입니다',
+    'Adressen er allerede i bruk',
+    'Adres is al in gebruik',
+    'Adres jest już w użyciu',
+    'Endereço já em uso',
+    'Адрес уже используется',
+    'Adressen redan upptagen',
+    'Adres zaten kullanımda',
+    'Адресу вже використано',
+    'Địa chỉ đang được dùng',
+  ],
   99: [
     'Cannot assign requested address',
     '无法指定被请求的地址',
@@ -44,8 +70,17 @@ const TEXTS: Readonly<Record<number, readonly [english: string, ...translations:
   [-3]: ['Temporary failure in name resolution', '域名解析暂时失败', '解析名稱時發生暫時性錯誤'],
 };
 
-/** A whole run of Chinese text, or a text of musl. A system error is never part of a longer sentence. */
-const OTHER_TEXT = /[\u4e00-\u9fff][\u4e00-\u9fff/]*|No file descriptors available/g;
+/** A whole run of Chinese text. A system error is never part of a longer sentence. */
+const CHINESE_RUN = '[\\u4e00-\\u9fff][\\u4e00-\\u9fff/]*';
+
+/** Matches such a run, or a translation in another language. None has a special character. */
+function translationPattern(): RegExp {
+  const all = Object.values(TEXTS).flatMap(([, ...others]) => others);
+  const notChinese = all.filter((text) => !/^[\u4e00-\u9fff]/.test(text));
+  return new RegExp([...notChinese, CHINESE_RUN].join('|'), 'g');
+}
+
+let translations: RegExp | undefined;
 
 /**
  * The number of a system error, as C, Python, Rust, Java and Netty log it. A small number after "error" alone,
@@ -69,7 +104,7 @@ export function withEnglishErrors(text: string): string {
 }
 
 const inWordsOfGlibc = (text: string): string =>
-  text.replace(OTHER_TEXT, (run) => {
+  text.replace((translations ??= translationPattern()), (run) => {
     englishTexts ??= new Map(
       Object.values(TEXTS).flatMap(([english, ...others]) =>
         others.map((other) => [other, english] as const),

@@ -6,6 +6,9 @@ import { type Message, messagesWith, rootCauseOf } from '../../../facts/messages
 import type { Rule } from '../../rule.ts';
 import { MAX_PLAUSIBLE_BYTES } from './frameLength.ts';
 
+/** Few applications write this much at once, so damage is as likely. */
+const MIN_DOUBTFUL_BYTES = 10_000_000;
+
 export const transactionTooLarge: Rule = {
   id: 'packet-too-large/stored',
   kind: 'clients',
@@ -27,6 +30,13 @@ export const transactionTooLarge: Rule = {
     if (!first) return undefined;
     const bytes = reportedLength(first);
     const isFromLeader = first.kind === 'learner-lost-leader';
+    const mayBeDamage = !isFromLeader && bytes >= MIN_DOUBTFUL_BYTES;
+    const onDisk = mayBeDamage
+      ? t(
+          'could not load its data, probably because a record of {0} bytes is damaged or exceeds jute.maxbuffer',
+          bytes,
+        )
+      : t('could not load its data, probably because a record of {0} bytes exceeds jute.maxbuffer', bytes);
     return {
       // On disk, damage can produce a plausible length too.
       certainty: isFromLeader ? 'proven' : 'likely',
@@ -34,13 +44,14 @@ export const transactionTooLarge: Rule = {
       label: t('Transaction too large'),
       verbPhrase: isFromLeader
         ? t('could not sync with the leader, because a record of {0} bytes exceeds jute.maxbuffer', bytes)
-        : t('could not load its data, probably because a record of {0} bytes exceeds jute.maxbuffer', bytes),
+        : onDisk,
       hedgedTexts: ['verbPhrase'],
       fix: (deployment) => [
         changeSetting(deployment, 'all', 'jute.maxbuffer', suggestedMaxBuffer(bytes), {
           note: t('Do not delete the data.'),
         }),
         restart(deployment, 'all'),
+        mayBeDamage && t('If the start then fails with another error, the file is damaged. Add that log.'),
       ],
       evidence: [
         asEvidence(

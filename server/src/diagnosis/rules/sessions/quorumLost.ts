@@ -15,6 +15,7 @@ import { findCausingServerPause } from '../../../facts/sessions/serverStalls.ts'
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
 import { connectStringStep } from './connectStringStep.ts';
+import { findReadOnlyClients } from './readOnlyMode.ts';
 
 export const quorumLost: Rule = {
   id: 'quorum-lost/session',
@@ -23,11 +24,12 @@ export const quorumLost: Rule = {
   doc: {
     title: "The ensemble, or the client's server, had no quorum",
     evidence:
-      "The client loses its connection during an outage of its server, or its session expires one timeout after an election. Outages explain a lost session only if they cover most of the time without a connection. In the client's log alone: several servers refuse or close its connections, and none times out.",
+      "The client loses its connection during an outage of its server, or its session expires one timeout after an election. Outages explain a lost session only if they cover most of the time without a connection. In the client's log alone: several servers refuse or close its connections, and none times out. Or it connects in read-only mode.",
     lookalike:
       "A proxy or firewall that closes the client's connections. The servers' logs then show no outage at that time.",
     fix: 'The finding has the steps of that incident. Without a quorum the servers expire no session, but Curator and Java clients from 3.9.3 give theirs up.',
   },
+  problems: findReadOnlyClients,
   async whyDisrupted(disruption, cluster) {
     if (disruption.outcome === 'closed' || (await zxidRefusals(disruption, cluster))) return undefined;
     const outages = findCausingOutages(disruption, cluster);

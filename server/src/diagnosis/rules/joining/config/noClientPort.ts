@@ -7,7 +7,7 @@ import { capitalised, formatServerList } from '../../../../facts/names.ts';
 import { addressesOf, failedAttempts } from '../../../../facts/sessions/attempts.ts';
 import { type ClientLog, clientsOf } from '../../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../../facts/sessions/disruption.ts';
-import { findMissingClientPort } from '../../../../facts/setup/clientPorts.ts';
+import { findMissingClientPort, isStandaloneAtEnd } from '../../../../facts/setup/clientPorts.ts';
 import { instant } from '../../../../log/instant.ts';
 import type { ProblemFinding, Rule } from '../../../rule.ts';
 import { withReactions } from '../../../withReactions.ts';
@@ -57,7 +57,8 @@ export const noClientPort: Rule = {
   isDistinctFault: true,
   doc: {
     title: 'A server has no client port',
-    evidence: 'The name of its main thread has `(plain=disabled)(secure=disabled)` in its last election.',
+    evidence:
+      'The name of its main thread has `(plain=disabled)(secure=disabled)` in its last election. Or a standalone server logs `clientPort is not set`, and completes its start without `binding to port`.',
     fix: 'End each `server.N` line with the client port, as in `zoo1:2888:3888;2181`, or set `clientPort`. Then [restart](#restart) the servers. In the Docker image, these lines come from `ZOO_SERVERS`.',
   },
   async whyDisrupted(disruption, cluster) {
@@ -88,7 +89,9 @@ export const noClientPort: Rule = {
       label: t('No client port'),
       sentences: [
         t('{0}.', capitalised(clauseFor(servers))),
-        t('Such a server votes, but refuses every client.'),
+        servers.every(isStandaloneAtEnd)
+          ? t('A standalone server then runs, but refuses every client.')
+          : t('Such a server votes, but refuses every client.'),
       ],
       from: instant(Math.min(...lines.map(({ at }) => at))),
       to: instant(Math.max(cluster.span?.to ?? 0, ...lines.map(({ at }) => at))),

@@ -7,11 +7,11 @@ import type { Rule } from '../../../rule.ts';
 import { configEvidence, failedStartFields } from '../findingParts.ts';
 
 /**
- * Matches "Address already in use", which the operating system localises. A failure to bind an unprivileged
+ * Matches "Address already in use", after its translation. A failure to bind an unprivileged
  * port on all addresses also counts, because it has no other cause.
  */
 const IN_USE =
-  /Address (?:already )?in use|地址已在?使用|地址已被使用|이미 사용 중|既に使用中|bereits verwendet|déjà utilisée|ya se está usando|já em uso|già in uso|уже используется|Only one usage of each socket address|Failed to bind to (?:\S+$|\S{0,20}0\.0\.0\.0:\d{4}(?![^]*(?:denied|forbidden)))/;
+  /Address already in use|Only one usage of each socket address|Failed to bind to (?:\S+$|\S{0,20}0\.0\.0\.0:\d{4}(?![^]*(?:denied|forbidden)))/;
 
 export const portInUse: Rule = {
   id: 'bind-address/port-in-use',
