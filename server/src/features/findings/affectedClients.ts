@@ -75,7 +75,7 @@ export async function withAffectedClients(
     const loss = { name, ...(programName && { programName }), lostSession: outcome === 'expired' };
     const lostAt = disruption.events[0]?.at ?? disruption.from;
     const behind = unlisted.has(disruption)
-      ? incidents.filter((incident) => isDuring(lostAt, incident)).slice(-1)
+      ? incidents.filter((incident) => incident.from <= lostAt && isDuring(lostAt, incident)).slice(-1)
       : incidentsOf(disruption);
     return behind.map((incident) => ({ incident, loss }));
   });
