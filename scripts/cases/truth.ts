@@ -3,6 +3,7 @@ import { checkHover, checkPivot } from './checks/editor.ts';
 import { checkCause, checkNoAlarm, checkSession } from './checks/causes.ts';
 import { type Failure, type Failures, wrong } from './checks/failure.ts';
 import { guessedRepairs } from './checks/guesses.ts';
+import { longHeadlines } from './checks/headlines.ts';
 import { checkHistory } from './checks/history.ts';
 import { checkPlannedWork } from './checks/plannedWork.ts';
 import { checkPreceded } from './checks/precedingAction.ts';
@@ -41,7 +42,12 @@ const CHECKS = {
 };
 
 /** What must hold for every case. Each lists its violations. */
-const PROPERTIES = { wording: secondWordings, place: hostCommands, guess: guessedRepairs };
+const PROPERTIES = {
+  wording: secondWordings,
+  place: hostCommands,
+  guess: guessedRepairs,
+  headline: longHeadlines,
+};
 
 type CheckName = keyof typeof CHECKS;
 

@@ -9,7 +9,7 @@ it('a field without a label stays in the column of values', () => {
   ];
   const html = htmlBody({
     title: 'Session',
-    blocks: [{ entry: { prefix: '', title: '', text: '', fields } }],
+    blocks: [{ entry: { prefix: '', title: '', fields } }],
   });
   assert.match(html, /<tr><td><\/td><td>[^\n]*It is host uptime/);
 });

@@ -70,11 +70,13 @@ describe('a correlation during an incident', () => {
   it('names the servers in the key lines that come from packet captures', async () => {
     const sample = join(FIXTURES, '../../../samples/recorded/incident');
     const sections = await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler');
-    const lines = sections.get('In time order') ?? '';
     const all = await sectionsAround(sample, 'zk-5/zookeeper.log', 'in LearnerHandler', '--all');
     assert.equal(sections.get('Traffic'), undefined, 'the Full GC is the cause, so the traffic is folded');
     assert.match(all.get('Traffic') ?? '', /server 5 → server 4: 34 packets acknowledged, no reply/);
-    assert.match(lines, /\(server 4 lost the connection to the leader \(server 5\) · /);
+    assert.match(
+      sections.get('At this moment') ?? '',
+      /^ {2}server 4 .* following the leader .*\(about server 5/,
+    );
   });
 
   it('counts a line once if two logs of a server have it', async () => {

@@ -11,7 +11,6 @@ import { formatEvidence } from '../../server/src/features/correlate/evidence.ts'
 import { groupOfFinding } from '../../server/src/features/findings/groups.ts';
 import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { summaryPage } from '../../server/src/features/page/summaryPage.ts';
-import { entryTexts } from '../../server/src/features/render/blocks.ts';
 import { findingBlock } from '../../server/src/features/render/findingBlock.ts';
 import { outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
 import { asMarkdown } from '../../server/src/features/render/markdown.ts';
@@ -64,10 +63,10 @@ function assertNothingTwice(
 /** Checks the block of a finding, which the page, the report, Copy and the terminal render. */
 function checkEntry(finding: Finding): void {
   const entry = findingBlock(groupOfFinding(finding), style);
-  const impact = entry.fields.flatMap((field) =>
-    field.label === 'Impact' && 'text' in field ? field.text : [],
+  const parts = entry.fields.flatMap((field) =>
+    ['Why', 'Impact'].includes(field.label) && 'text' in field ? field.text : [],
   );
-  for (const shown of [[...entryTexts(entry), ...impact], [finding.words], finding.brief])
+  for (const shown of [[entry.headline ?? '', ...parts], [finding.words], finding.brief])
     assertOnlyStatements(shown, finding.statements);
 }
 

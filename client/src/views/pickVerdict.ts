@@ -140,6 +140,10 @@ export function causeRows(answer: Correlation): VerdictRow[] {
   ];
 }
 
-/** Returns a finding's impact, or how often a problem occurred. */
+/** Returns a finding's further faults and its impact, or how often a problem occurred. */
 const impactText = ({ statements, findingType, effect }: FindingAtLine): string =>
-  textsIn(statements, 'impact').join(' ') || (findingType === 'occurrence' ? effect : '');
+  textsIn(
+    statements.filter(({ isRedundant }) => !isRedundant),
+    'also',
+    'impact',
+  ).join(' ') || (findingType === 'occurrence' ? effect : '');

@@ -1,7 +1,9 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
+import { isLoopback } from '../facts/peers/addresses.ts';
 import type { Certainty, IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
-import { type Deployment, deploymentOf } from './deployment.ts';
+import { type Deployment, deploymentOf, serversOf } from './deployment.ts';
 import { countUpToTest } from './guesses.ts';
+import { hostOf } from './inspect.ts';
 import { placeCommands } from './places.ts';
 import { withSafeStarts } from './safeStarts.ts';
 import { type Advice, flatSteps, sentences, type AdviceStep } from './step.ts';
@@ -11,6 +13,8 @@ interface Circumstances {
   readonly certainty?: Certainty;
   /** The servers known to be unavailable. */
   readonly stillOut?: readonly Server[];
+  /** When the fault began. */
+  readonly from?: number;
 }
 
 /** Builds the advice for some servers, as it appears in the JSON output. */
@@ -18,13 +22,13 @@ export async function advise(
   advice: Advice,
   servers: readonly Server[],
   cluster: Cluster,
-  { certainty = 'proven', stillOut = [] }: Circumstances = {},
+  { certainty = 'proven', stillOut = [], from }: Circumstances = {},
 ): Promise<Pick<IncidentCause, 'fix' | 'steps'>> {
   const deployment = await deploymentOf(cluster, stillOut);
   const all = flatSteps(advice(deployment, servers));
   const immediate = all.filter(({ needsNewLogs }) => !needsNewLogs);
   const wanted = immediate.length > 0 && cluster.coverage.isSparse ? immediate : all;
-  const complete = withCollectCommand(withSafeStarts(wanted, deployment), deployment);
+  const complete = withCollectCommand(withSafeStarts(wanted, deployment), deployment, cluster, from);
   const placed = placeCommands(complete, deployment);
   const testCount = countUpToTest(placed, certainty);
   const steps = placed.map((step, index): ShownStep => ({
@@ -34,17 +38,30 @@ export async function advise(
   return steps.length === 0 ? {} : { fix: sentences(...steps.map(({ words }) => words)), steps };
 }
 
-/** The command has placeholders, because a log must never choose where the user connects. */
-function withCollectCommand(steps: readonly AdviceStep[], { members }: Deployment): readonly AdviceStep[] {
+/** Gives the first step that asks for logs the command that collects them, back to the day of a fault that began at `from`. */
+function withCollectCommand(
+  steps: readonly AdviceStep[],
+  { members }: Deployment,
+  cluster: Cluster,
+  from: number | undefined,
+): readonly AdviceStep[] {
   // Collecting again would bring the same files.
   if (members.length > 0 && members.every(({ server }) => server.logs.some(({ log }) => log.collection)))
     return steps;
   const first = steps.find(({ asksForLogs, command }) => asksForLogs && command === undefined);
   const source = members.some(({ launcher }) => launcher?.kind === 'pod')
     ? '--namespace NAMESPACE'
-    : 'HOSTS --sudo';
-  const command = `log-lens collect ${source} --since 2d --output more-logs`;
+    : `${hostsArg(serversOf(members), cluster)} --sudo`;
+  const since = from ? ` --since ${new Date(from).toISOString().slice(0, 10)}` : '';
+  const command = `log-lens collect ${source}${since} --output more-logs`;
   return steps.map((step) => (step === first ? { ...step, command } : step));
+}
+
+/** Lists the hosts of some servers. It is a placeholder unless each has an address of its own. */
+function hostsArg(servers: readonly Server[], cluster: Cluster): string {
+  const hosts = new Set(servers.flatMap((server) => hostOf(server, cluster) ?? []));
+  const isKnown = hosts.size > 0 && hosts.size === servers.length && ![...hosts].some(isLoopback);
+  return isKnown ? [...hosts].join(' ') : 'HOSTS';
 }
 
 function toProtocolStep(

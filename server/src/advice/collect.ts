@@ -3,7 +3,6 @@ import type { Server } from '../facts/cluster.ts';
 import { runsInContainers } from './containers.ts';
 import { commonValue, membersIn, formatTargets, serversOf, type Deployment } from './deployment.ts';
 import { changeSetting, locateSetting } from './settings.ts';
-import { fourLetterCommand, hostArg, pathArg, shell } from './shell.ts';
 import { sentences, type AdviceStep } from './step.ts';
 
 const QUORUM_PORTS = [2888, 3888];
@@ -12,14 +11,14 @@ const QUORUM_PORTS = [2888, 3888];
  * Builds a tcpdump command that records the traffic between servers in a ring buffer. Only the first bytes of
  * each packet are kept, which leaves out znode data.
  */
-function tcpdump({ members }: Deployment, output: string): string {
+function tcpdump({ members }: Deployment): string {
   const configured = members.flatMap(({ settings }) =>
     (settings?.servers ?? []).flatMap(({ quorumPort, electionPort }) =>
       [quorumPort, electionPort ?? []].flat(),
     ),
   );
   const ports = configured.length > 0 ? [...new Set(configured)].sort((a, b) => a - b) : QUORUM_PORTS;
-  return `tcpdump -i any -s 96 -C 100 -W 5 ${output} '${ports.map((port) => `port ${port}`).join(' or ')}'`;
+  return `tcpdump -i any -s 96 -C 100 -W 5 -w /var/tmp/zookeeper.pcap '${ports.map((port) => `port ${port}`).join(' or ')}'`;
 }
 
 /** Whether `collect` found a capture on a server's host, and left it there. Its gap says how to fetch it. */
@@ -42,46 +41,21 @@ export function capturePackets(deployment: Deployment, ends: readonly Server[]):
       'To see packet loss next time, capture the quorum ports on {0}. The capture keeps its last 500 MB.',
       formatTargets(deployment, servers),
     ),
-    command: tcpdump(deployment, '-w /var/tmp/zookeeper.pcap'),
+    command: tcpdump(deployment),
     needsNewLogs: true,
     servers,
   };
 }
 
-/**
- * Builds a script that records evidence for the next occurrence. It captures packets until Ctrl+C, then saves
- * the kernel log and the server's state, and writes only into a new folder. It sends `srvr`, the only command
- * that every version allows by default.
- */
+/** The same capture for a cause that is unknown. It is given once, at the end of an answer. */
 export function recordNextTime(deployment: Deployment, ends: readonly Server[]): AdviceStep | undefined {
-  const servers = withoutCapture(deployment, ends);
-  if (!servers) return undefined;
-  if (runsInContainers(deployment, servers)) return capturePackets(deployment, servers);
-  const srvr = commonValue(deployment, servers, ({ client }) =>
-    client?.needsTls ? undefined : fourLetterCommand('srvr', hostArg(client?.host), client?.port),
+  const step = capturePackets(deployment, ends);
+  if (!step?.servers || runsInContainers(deployment, step.servers)) return step;
+  const text = t(
+    'Until it happens again, record the quorum traffic on {0}, as root. Stop right afterwards with Ctrl+C, because only the last 500 MB are kept. Add the files to the logs of each server.',
+    formatTargets(deployment, step.servers),
   );
-  const config = commonValue(deployment, servers, ({ configPath }) => pathArg(configPath));
-  const lacksConfig = membersIn(deployment, servers).some(({ settings }) => !settings);
-  const commands = [
-    'd=$(mktemp -d /var/tmp/zookeeper-XXXXXX) && cd $d || exit',
-    'trap : INT',
-    // Without -Z, tcpdump changes to a user that may not write into the folder.
-    tcpdump(deployment, '-Z root -w quorum.pcap'),
-    'dmesg -T | tail -n 5000 >dmesg.txt',
-    srvr && `${srvr} >srvr.txt`,
-    lacksConfig && shell`grep -Eiv 'password|secret|digest' ${config} >zoo.cfg`,
-    'pwd',
-  ];
-  return {
-    text: t(
-      'Until it happens again, record the quorum traffic on {0}, as root. Stop right afterwards with Ctrl+C, because only the last 500 MB are kept. Add the files to the logs of each server.',
-      formatTargets(deployment, servers),
-    ),
-    command: `(${commands.filter(Boolean).join('; ')})`,
-    forNextTime: true,
-    needsNewLogs: true,
-    servers,
-  };
+  return { ...step, text, forNextTime: true };
 }
 
 /** Turns on a rotating GC log. The options must fit the server's JDK, or the JVM refuses to start. */

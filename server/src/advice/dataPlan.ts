@@ -72,8 +72,13 @@ function isInContainer(deployment: Deployment): boolean {
 }
 
 /** Advice for servers that were repaired before the logs were collected. */
-export const keepDataAdvice = (deployment: Deployment, servers: readonly Server[]): string =>
-  t('The logs show {0} available again, so leave the data as it is.', formatTargets(deployment, servers));
+export const keepDataAdvice = (deployment: Deployment, servers: readonly Server[]): AdviceStep => ({
+  text: t(
+    'The logs show {0} available again, so leave the data as it is.',
+    formatTargets(deployment, servers),
+  ),
+  isNothingToDo: true,
+});
 
 /** Builds a procedure for those of some servers that are still unavailable. */
 export function ifStillOut(

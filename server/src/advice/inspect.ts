@@ -181,8 +181,10 @@ const pingSizeOf = (segmentBytes: number): number =>
     segmentBytes < STANDARD_PING_BYTES ? STANDARD_PING_BYTES : JUMBO_PING_BYTES,
   );
 
-const addressOf = (server: Server, { ensemble }: Cluster): string =>
-  hostArg(ensemble.members.find(({ node }) => node.name === server.node)?.node.addresses[0]) ?? 'HOST';
+export const hostOf = (server: Server, { ensemble }: Cluster): string | undefined =>
+  hostArg(ensemble.members.find(({ node }) => node.name === server.node)?.node.addresses[0]);
+
+const addressOf = (server: Server, cluster: Cluster): string => hostOf(server, cluster) ?? 'HOST';
 
 /** Builds the step that tests the path to some servers. A host's counters do not show what a switch loses. */
 export function pingServers(
@@ -242,10 +244,14 @@ export function pingLargePackets(from: Server, to: Server, cluster: Cluster, seg
       command: `ping -c 3 ${host}; ping -c 3 -M do -s ${size} ${host}`,
       powershell: `ping ${host}; ping -f -l ${size} ${host}`,
       testsLink: true,
+      suspect: 'mtu',
       servers: [from],
     },
-    t(
-      'If only the large ones are lost, lower the MTU of both hosts to what the path carries, and allow ICMP "fragmentation needed" on it.',
-    ),
+    {
+      text: t(
+        'If only the large ones are lost, lower the MTU of both hosts to what the path carries, and allow ICMP "fragmentation needed" on it.',
+      ),
+      suspect: 'mtu',
+    },
   ];
 }

@@ -29,10 +29,14 @@ export const afterRepair =
 /** Prepends a warning to `fix` that the fault may be gone, because its servers have joined since. */
 export const afterJoin =
   (fix: Advice): Advice =>
-  (deployment, servers) => [
-    t('The outage is over. Go on only if this fault has not been repaired since, or if it happens again.'),
-    fix(deployment, servers),
-  ];
+  (deployment, servers) => {
+    const steps = flatSteps(fix(deployment, servers));
+    if (steps.every(({ isNothingToDo }) => isNothingToDo)) return nothingToDo();
+    return [
+      t('The outage is over. Go on only if this fault has not been repaired since, or if it happens again.'),
+      steps,
+    ];
+  };
 
 /**
  * Prepends a step to `fix` that checks whether the fault is gone. For a server that was restarted at

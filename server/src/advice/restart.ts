@@ -188,7 +188,10 @@ export function sendSrvr(deployment: Deployment, targets: Targets, text: string)
   const usualPort = runsIn === 'container' ? clientPort : undefined;
   const known = serversOf(alike.filter(({ client }) => client));
   const host = commonValue(deployment, known, ({ client }) => hostArg(client?.host));
-  const port = commonValue(deployment, known, ({ client }) => client?.port);
+  // A server without a log has the port that several others share.
+  const configured = serversOf(deployment.members.filter(({ client }) => client));
+  const portOwners = known.length === 0 && configured.length > 1 ? configured : known;
+  const port = commonValue(deployment, portOwners, ({ client }) => client?.port);
   const servers = serversOf(members);
   if (members.some(({ client }) => client?.needsTls))
     return { text: sentences(text, t('The client port answers only over TLS.')), servers };

@@ -53,6 +53,8 @@ export interface AdviceStep {
   readonly linkToUnusual?: string;
   /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
   readonly asksWhatRan?: true;
+  /** Set if the step only says that nothing is to be done. */
+  readonly isNothingToDo?: true;
   /** The suspected cause that the step looks into. */
   readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */

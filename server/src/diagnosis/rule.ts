@@ -203,6 +203,8 @@ export interface SharedFinding extends Finding {
 export interface ProblemFinding extends BaseFinding, Interval {
   /** What is wrong. The first sentence is the headline, and a summary adds the second. */
   readonly sentences: Sentences;
+  /** What the application did as a result. */
+  readonly effects?: readonly string[];
   /** If its servers ended or could not start, the clause that says so to their clients: `server 1 was killed`. */
   readonly whyDown?: string;
   readonly count: number;
@@ -219,7 +221,7 @@ export interface ProblemFinding extends BaseFinding, Interval {
   /** Describes one of `occurrences`, if they differ in more than their time. */
   readonly describeOccurrence?: (
     index: number,
-  ) => Promise<Pick<ProblemFinding, 'sentences' | 'fix' | 'evidence'>>;
+  ) => Promise<Pick<ProblemFinding, 'sentences' | 'effects' | 'fix' | 'evidence'>>;
 }
 
 /** A finding with the rule that made it. */

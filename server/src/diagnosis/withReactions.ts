@@ -12,14 +12,14 @@ export function withReactions(
 ): ProblemFinding {
   const { occurrences, describeOccurrence } = problem;
   const spansOf = (some: typeof lines): Span[] => some.map(({ at }) => ({ from: at, to: at }));
-  const extend = <Texts extends Pick<ProblemFinding, 'sentences' | 'evidence'>>(
+  const extend = <Texts extends Pick<ProblemFinding, 'effects' | 'evidence'>>(
     texts: Texts,
     during: readonly Span[],
   ): Texts => {
     const reactions = reactionsIn(client, during, lost);
     return {
       ...texts,
-      sentences: [...texts.sentences, ...reactions.map(({ sentence }) => sentence)],
+      effects: reactions.map(({ sentence }) => sentence),
       evidence: [...texts.evidence, ...reactions.map(({ evidence }) => evidence)],
     };
   };

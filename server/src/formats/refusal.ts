@@ -98,6 +98,9 @@ export function hasUnreadDates({ lines }: FileHead): boolean {
   return records.length > 0 && records.filter((line) => LEADING_DATE.test(line)).length * 2 >= records.length;
 }
 
+/** logback reports its own start on the console. Only its errors say something about a server's log. */
+const LOGBACK_STATUS = /^\d\d:\d\d:\d\d,\d{3} \|-(?:INFO|WARN) in /;
+
 const nonBlankLines = ({ lines }: FileHead): string[] =>
   lines.map((line) => line.replaceAll('\0', '')).filter((line) => line.trim() !== '');
 
@@ -139,6 +142,8 @@ function findSpecificRefusal(lines: readonly string[]): Refusal | undefined {
       isLog: true,
     };
   const timesOfDay = lines.flatMap((line) => LEADING_TIME.exec(line)?.[1] ?? []);
+  if (timesOfDay.length > 0 && lines.every((line) => LOGBACK_STATUS.test(line) || !hasTime(line)))
+    return { reason: t("the file has only logback's status lines"), isLog: false };
   if (
     timesOfDay.length > 1 &&
     timesOfDay.length >= lines.length / 2 &&

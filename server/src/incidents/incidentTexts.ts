@@ -33,7 +33,15 @@ import {
   verbPhraseOf,
   wasRestarted,
 } from './outageTexts.ts';
-import { asBrief, asContext, asStatements, withHeadline } from './statements.ts';
+import {
+  asBrief,
+  asContext,
+  asFurtherFaults,
+  asRedundant,
+  asStatements,
+  withHeadline,
+  withRoleChanged,
+} from './statements.ts';
 import { titleOf, titleWithServers } from './titles.ts';
 
 /** The texts of an incident: its statements, and its label and effect for a row of a list. */
@@ -68,25 +76,21 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const parts = isEndUnknown || isOnlyPause ? [] : withoutRedundant(recovery, quorum, incident);
   // The heading of the summary says that it is from excerpts, which rarely show a whole outage.
   const { isSparse } = cluster.coverage;
-  const [first = '', ...details] = presentSentences(openingSentences(incident, similar));
-  const isQuorumLost = kind === 'quorum-lost';
-  const ofQuorum = isQuorumLost ? lostQuorumHeadline(first, incident, cluster) : undefined;
-  const ownFaults = asBrief(asStatements(isQuorumLost ? 'headline' : 'detail', ...causes));
-  // The first sentence about flapping gives only a count.
-  const briefCount = kind === 'flapping' && !isUnknownCause(cause) ? 2 : 1;
+  const [first, ...details] = openingStatements(incident, similar) as [Statement, ...Statement[]];
+  const ofQuorum = kind === 'quorum-lost' ? lostQuorumHeadline(first.text, incident, cluster) : undefined;
   const statements = [
-    ...withHeadline([ofQuorum ?? first, ...details], briefCount),
+    { ...first, text: ofQuorum ?? first.text },
+    ...details,
     ...asStatements('remark', cause.remark),
-    ...ownFaults,
+    ...asBrief(causes),
     ...asStatements('impact', ...effects),
     ...(ofQuorum ? [] : alreadyOutStatements(incident)),
+    ...asFurtherFaults(undefined, joinFailureText(incident), exitDuringOutageText(incident)),
+    ...repairStatements(incident, recovery),
+    ...otherFaultStatements(incident),
+    ...asStatements('impact', primary.isStartUnknown && t('The outage began before the logs start.')),
     ...asStatements(
       'detail',
-      joinFailureText(incident),
-      exitDuringOutageText(incident),
-      repairOf(cause, incident)?.text,
-      ...otherFaultSentences(incident),
-      primary.isStartUnknown && t('The outage began before the logs start.'),
       primary.isCrashLoop &&
         t('Kubernetes kept restarting the container, and the logs of its first attempts are gone.'),
     ),
@@ -117,7 +121,8 @@ function unknownStatements(
 ): Statement[] {
   const { cause } = mainCauseOf(incident);
   const isCauseUnknown = isUnknownCause(cause) && !lastFailure(incident.primary);
-  const unknown = asStatements('detail', unknownText(isCauseUnknown, isEndUnknown));
+  const role = isCauseUnknown ? 'detail' : 'impact';
+  const unknown = asStatements(role, unknownText(isCauseUnknown, isEndUnknown));
   const brief = isUnknownCause(cause) && unknownText(isCauseUnknown, isEndUnknown && !isSparse);
   if (brief === unknown[0]?.text) return asBrief(unknown);
   return [...unknown, ...asBrief(asContext(asStatements('detail', brief)))];
@@ -133,8 +138,15 @@ const statementOf = ({ sentence, writes }: Impact, isBrief = true): Statement =>
 function alreadyOutStatements(incident: DiagnosedIncident): Statement[] {
   const text = stillOutText(incident);
   return incident.kind === 'quorum-lost'
-    ? asBrief(asStatements('headline', text))
+    ? asBrief(asFurtherFaults(undefined, text))
     : asStatements('impact', text);
+}
+
+/** Says how the fault ended. A join that ends the incident adds nothing to its length. */
+function repairStatements(incident: DiagnosedIncident, { duration }: Impact): Statement[] {
+  const repair = repairOf(mainCauseOf(incident).cause, incident);
+  const statements = asStatements('impact', repair?.text);
+  return repair?.isOnlyJoin && duration && repair.at === incident.to ? asRedundant(statements) : statements;
 }
 
 /** Lists what is unknown in one sentence. If the end is unknown, so is the state of the quorum. */
@@ -149,60 +161,77 @@ function unknownText(isCauseUnknown: boolean, isEndUnknown: boolean): string | u
  * Builds the opening sentences, cause first: `Server 7 paused for 12.9 s (Full GC).` If the main cause is a
  * failure to rejoin, the next sentence says how the outage began.
  */
-function openingSentences(
-  incident: DiagnosedIncident,
-  similar: readonly DiagnosedOutage[],
-): (string | undefined)[] {
+function openingStatements(incident: DiagnosedIncident, similar: readonly DiagnosedOutage[]): Statement[] {
   const { primary, kind, dropoutCount = 0, to } = incident;
   const { cause, outage } = mainCauseOf(incident);
   const subjectText = formatSubject(primary, distinctServers(similar));
   const verbPhrase = verbPhraseOf(primary, similar);
   if (cause !== primary.cause) {
     const stuck = stuckForSameReason(incident, cause, outage.server);
-    return [
+    // A network fault that both began and prolonged the outage is stated only once.
+    const isStated =
+      primary.cause.isEffect ||
+      (outage === primary && isNetworkFault(cause) && isNetworkFault(primary.cause));
+    const opening = [
       t('{0} {1}.', capitalised(formatServerList(stuck.servers)), stuck.verbPhrase),
       cause.detail,
-      // A network fault that both began and prolonged the outage is stated only once.
-      primary.cause.isEffect || (outage === primary && isNetworkFault(cause) && isNetworkFault(primary.cause))
-        ? undefined
-        : t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase),
-      lateStartText(outage),
+    ];
+    return [
+      ...withHeadline(opening, 1),
+      ...asFurtherFaults(
+        primary.from,
+        !isStated && t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase),
+        lateStartText(outage),
+      ),
     ];
   }
+  // The first sentence about flapping gives only a count.
   if (kind === 'flapping')
-    return [
-      t('{0} dropped out {1} times in {2}.', subjectText, dropoutCount, formatDuration(to - primary.from)),
-      t('The first time, {0} {1}.', uncapitalised(subjectText), verbPhrase),
-      cause.detail,
-    ];
+    return withHeadline(
+      [
+        t('{0} dropped out {1} times in {2}.', subjectText, dropoutCount, formatDuration(to - primary.from)),
+        t('The first time, {0} {1}.', uncapitalised(subjectText), verbPhrase),
+        cause.detail,
+      ],
+      isUnknownCause(cause) ? 1 : 2,
+    );
   if (primary.dropouts) {
     const dropped = dropoutSentences(incident, primary.dropouts);
     return isUnknownCause(cause) && !primary.isOwnFault
-      ? [...dropped, cause.detail]
-      : [t('{0} {1}.', subjectText, verbPhrase), cause.detail, ...dropped];
+      ? withHeadline([...dropped, cause.detail], 1)
+      : [
+          ...withHeadline([t('{0} {1}.', subjectText, verbPhrase), cause.detail], 1),
+          ...asStatements('impact', ...dropped),
+        ];
   }
   const isShared = similar.every(
     (other) =>
       other.cause.id === cause.id && (cause.verbPhraseForAll ?? other.cause.verbPhrase === cause.verbPhrase),
   );
   if (kind === 'not-joined' && !isShared)
-    return [
-      t('{0} did not join.', subjectText),
-      ...[
-        primary,
-        ...similar.filter((other) => other.cause.id !== cause.id && !other.cause.isSymptom),
-      ].flatMap((outage) => [
-        causeSentence(capitalised(serverName(outage.server)), outage),
-        outage.cause.detail,
-      ]),
-    ];
+    return withHeadline(
+      [
+        t('{0} did not join.', subjectText),
+        ...[
+          primary,
+          ...similar.filter((other) => other.cause.id !== cause.id && !other.cause.isSymptom),
+        ].flatMap((outage) => [
+          causeSentence(capitalised(serverName(outage.server)), outage),
+          outage.cause.detail,
+        ]),
+      ],
+      1,
+    );
   const isVague = kind === 'not-joined' && primary.isOpen && cause.isSymptom && similar.length === 0;
-  return [
-    isVague
-      ? t('{0} did not join: it {1}.', subjectText, verbPhrase)
-      : t('{0} {1}.', subjectText, verbPhrase),
-    cause.detail,
-  ];
+  return withHeadline(
+    [
+      isVague
+        ? t('{0} did not join: it {1}.', subjectText, verbPhrase)
+        : t('{0} {1}.', subjectText, verbPhrase),
+      cause.detail,
+    ],
+    1,
+  );
 }
 
 /** Says why the primary outage's server could not rejoin, unless that is the main cause. */
@@ -245,10 +274,11 @@ export function failedElection({
 /**
  * Describes the separate faults of other servers, which neither the main cause nor `joinFailureText` covers.
  */
-const otherFaultSentences = (incident: DiagnosedIncident): string[] =>
-  mainCauseOf(incident).otherFaults.flatMap(({ server, joinFailure }) =>
+const otherFaultStatements = (incident: DiagnosedIncident): Statement[] =>
+  mainCauseOf(incident).otherFaults.flatMap(({ server, joinFailure, from }) =>
     joinFailure && server !== incident.primary.server
-      ? sentences(
+      ? asFurtherFaults(
+          from,
           t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
           joinFailure.repair?.text,
         )
@@ -274,17 +304,17 @@ function restartSeriesTexts(
   const failures = restarts.map((step) => joinFailureText({ ...incident, ...step }));
   return {
     statements: [
-      ...withHeadline(incident.work ?? []),
+      ...withRoleChanged(withHeadline(incident.work ?? []), 'detail', 'also'),
       ...asBrief(asStatements('guess', incident.looksPlanned && t('This looks planned.'))),
-      ...asBrief(asStatements('detail', laterFailureText(incident))),
+      ...asBrief(asFurtherFaults(undefined, laterFailureText(incident))),
       ...asBrief(asStatements('impact', stillOutText(incident), recovery?.sentence)),
       ...(quorum ? [statementOf(quorum)] : []),
       ...asStatements(
-        'detail',
+        'impact',
         incident.hasBlindPeriod &&
           t("The former pods' logs are gone, so outages during the rollout may be missing."),
       ),
-      ...asStatements('detail', ...failures),
+      ...asFurtherFaults(undefined, ...failures),
     ],
     ...titleWithServers(label, fault?.servers ?? servers),
     ...effectFields(quorum?.short, recovery?.short ?? t('took {0}', duration)),

@@ -7,7 +7,9 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { periodBegunBy, periodsBegunIn } from '../facts/roles/periods.ts';
 import { listsBy } from '../log/listsBy.ts';
+import type { Statement } from '../protocol/statements.ts';
 import type { DiagnosedIncident } from './classify.ts';
+import { asFurtherFaults } from './statements.ts';
 
 export function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly DiagnosedOutage[] = []): string {
   const findings = [cause, ...similar.map((other) => other.cause)];
@@ -36,7 +38,7 @@ export function otherServerSentences(
   incident: DiagnosedIncident,
   similar: readonly DiagnosedOutage[],
   { coverage: { isSparse } }: Cluster,
-): Record<'causes' | 'effects', string[]> {
+): { causes: Statement[]; effects: string[] } {
   const { primary, kind, outages } = incident;
   const faults = outages.filter(({ isOwnFault, server }) => isOwnFault && server !== primary.server);
   const differentFaults = faults.filter((outage) => !similar.includes(outage));
@@ -52,17 +54,22 @@ export function otherServerSentences(
   const unnamed = outages.filter(({ dropouts }) => !(dropouts && primary.dropouts));
   const affected = distinctServers(unnamed).filter((server) => !atFault.has(server) && server !== deposed);
   const repeats = listsBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
-  const causes = [...repeats.values()].map(([outage = primary, ...later]) => {
+  const causes = [...repeats.values()].flatMap(([outage = primary, ...later]) => {
     const name = capitalised(serverName(outage.server));
-    return later.length === 0
-      ? causeSentence(name, outage)
-      : sentences(
-          t('{0} dropped out {1} times.', name, later.length + 1),
-          t('The first time, it {0}.', verbPhraseOf(outage)),
-        );
+    const text =
+      later.length === 0
+        ? causeSentence(name, outage)
+        : sentences(
+            t('{0} dropped out {1} times.', name, later.length + 1),
+            t('The first time, it {0}.', verbPhraseOf(outage)),
+          );
+    return asFurtherFaults(outage.from, text);
   });
   const stalled = incident.stalledServers?.filter((server) => !atFault.has(server)) ?? [];
-  if (stalled.length > 0) causes.push(t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled)));
+  if (stalled.length > 0)
+    causes.push(
+      ...asFurtherFaults(undefined, t('Meanwhile, {0} stalled in fsync.', formatServerList(stalled))),
+    );
   const names = capitalised(formatServerList(affected));
   const hasLostLeader = primary.lostRole.role === 'leading' || kind === 'quorum-lost';
   const effectOnOthers = hasLostLeader ? t('{0} lost the leader.', names) : t('{0} also dropped out.', names);

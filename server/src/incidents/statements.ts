@@ -21,8 +21,21 @@ export const withHeadline = (texts: Sentences, briefCount = Infinity): Statement
     ...(index < briefCount && { isBrief: true }),
   }));
 
+/** States further faults of an incident, which began `at`. */
+export const asFurtherFaults = (at: number | undefined, ...texts: Sentences): Statement[] =>
+  presentSentences(texts).map((text) => ({ role: 'also', text, ...(at !== undefined && { at }) }));
+
+export const asRedundant = (statements: readonly Statement[]): Statement[] =>
+  statements.map((statement) => ({ ...statement, isRedundant: true }));
+
 export const asBrief = (statements: readonly Statement[]): Statement[] =>
   statements.map((statement) => ({ ...statement, isBrief: true }));
+
+/** Gives a summary the first `count` of some statements. */
+export const withFirstBrief = (statements: readonly Statement[], count: number): Statement[] => [
+  ...asBrief(statements.slice(0, count)),
+  ...statements.slice(count),
+];
 
 export const asContext = (statements: readonly Statement[]): Statement[] =>
   statements.map((statement) => ({ ...statement, isContext: true }));

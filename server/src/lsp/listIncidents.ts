@@ -19,7 +19,7 @@ export async function listIncidents(
   // In logs that keep growing, that would be repeated with each renewal.
   if (!editor.watcher.isGrowing) followUp.prepareSessions(snapshot);
   const unassigned = findUnassigned(snapshot, answer.notes);
-  const notes = await timeNotes(snapshot);
+  const notes = await timeNotes(snapshot, true);
   const dataCopies = dataCopiesOf(snapshot).length;
   const decodedFiles = findDecodedFiles(snapshot, answer);
   return {

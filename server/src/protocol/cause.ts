@@ -92,6 +92,8 @@ export interface Step {
   linkToUnusual?: string;
   /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
   asksWhatRan?: true;
+  /** Set if the step checks an action that can cause the fault. Not part of the terminal's JSON. */
+  checksAction?: true;
   /** Set on the repair of a cause that is not proven, which short outputs leave out. Not part of the terminal's JSON. */
   awaitsProof?: true;
   /** The suspected cause that the step looks into. A recurrence that rules it out does not have the step. */
@@ -100,4 +102,4 @@ export interface Step {
   servers?: ServerName[];
 }
 
-export type Suspect = 'gc' | 'disk';
+export type Suspect = 'gc' | 'disk' | 'mtu';

@@ -4,6 +4,8 @@
  * - `loss`: that ZooKeeper had lost data before, which takes the place of its state
  * - `headline`: what happened to whom
  * - `before`: the action that came just before
+ * - `detail`: how it is known, or why not
+ * - `also`: a further fault of the same incident
  * - `guess`: what may be behind it, until other lines say more
  * - `remark`: a circumstance that several findings may share, such as a tight timeout
  */
@@ -13,6 +15,7 @@ export type StatementRole =
   | 'headline'
   | 'before'
   | 'detail'
+  | 'also'
   | 'guess'
   | 'remark'
   | 'impact';
@@ -21,13 +24,17 @@ export type StatementRole =
 export interface Statement {
   readonly role: StatementRole;
   readonly text: string;
+  /** For a further fault: when it began, if that is known. */
+  readonly at?: number;
+  /** Present if another part of the finding's block says the same. Only the finding's `words` then have it. */
+  readonly isRedundant?: true;
   /** Present if a summary has it too. */
   readonly isBrief?: true;
   /** Present if it was added from other findings or from the hosts' logs. The finding's `words` do not have it. */
   readonly isContext?: true;
   /** For the state: present if the finding is about the servers, so that a kept quorum would read as an all-clear. */
   readonly isAside?: true;
-  /** For the state: whether writes were possible. */
+  /** For the state, or an impact that takes its place: whether writes were possible. */
   readonly writes?: 'yes' | 'no';
 }
 

@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { archiveNameOf, type HostOptions } from '../collect/ssh.ts';
 import { isCollectRange, isKubernetesName, isSshTarget } from '../protocol/collect.ts';
+import { DAY_MS } from '../protocol/units.ts';
 import { parseArguments, UsageError } from './arguments.ts';
 
 /** What to collect. Either `hosts` or `namespaces` is empty. */
@@ -43,10 +44,16 @@ function parseOptions(argv: readonly string[]): ReturnType<typeof parseArgs<type
   }
 }
 
+/** Converts a date to the days that reach back to its start in any time zone. Any other range stays. */
+function asDuration(range: string): string {
+  if (!/^\d{4}-\d\d-\d\d$/.test(range)) return range;
+  return `${Math.ceil((Date.now() - Date.parse(`${range}T00:00+14:00`)) / DAY_MS)}d`;
+}
+
 /** Parses the arguments of `collect`. Unlike the commands that only read, it ignores no option. */
 export function parseCollectArguments(argv: readonly string[]): CollectArguments | 'script' | 'help' {
   const { values, positionals, tokens } = parseOptions(argv);
-  const { output: folder, since = '2d', context, selector, add = [], language } = values;
+  const { output: folder, since: range = '2d', context, selector, add = [], language } = values;
   if (language !== undefined) parseArguments([`--language=${language}`]);
   if (values.help) return 'help';
   if (values.script)
@@ -71,7 +78,9 @@ export function parseCollectArguments(argv: readonly string[]): CollectArguments
   if (new Set(hosts.map(archiveNameOf)).size < hosts.length) refuse('name each host only once');
   if (add.some((path) => !/^\P{Cc}+$/u.test(path))) refuse('--add takes a path without control characters');
   if (context === '') refuse('--context needs a name');
-  if (!isCollectRange(since)) refuse(`--since ${since}: expected a duration such as 2d, 6h or 30m`);
+  const since = asDuration(range);
+  if (!isCollectRange(since))
+    refuse(`--since ${range}: expected a duration such as 2d, 6h or 30m, or a past date such as 2024-03-01`);
   if (!folder) refuse('name the folder to write with --output DIR');
   const hostOptions = { usesSudo: values.sudo ?? false, includesData: values.data ?? false, addedPaths: add };
   return { hosts, namespaces, folder, since, context, selector, ...hostOptions };

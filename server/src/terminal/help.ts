@@ -107,7 +107,7 @@ export const OPTIONS: readonly (readonly [
   ['--path ZNODE', ['znodes'], 'count and compare only this subtree'],
   ['--list', ['znodes'], 'print every znode of one copy, with its data size and its session'],
   ['--output DIR', ['collect'], 'the folder to write; nothing in it is overwritten'],
-  ['--since 2d', ['collect'], 'how far back to collect, in d, h or m (default: 2d)'],
+  ['--since 2d', ['collect'], 'how far back to collect, in d, h or m, or a date (default: 2d)'],
   ['--sudo', ['collect'], 'read as root on each [USER@]HOST; sudo must need no password'],
   ['--add PATH', ['collect'], "also take this file, or this folder's recent files; can be repeated"],
   ['--data', ['collect'], 'also take version-2, and captures that may hold znodes and passwords'],

@@ -2,7 +2,7 @@ import { basename, dirname, sep } from 'node:path';
 import { ownerOf, withoutArchiveExtension } from '../files/archives/bundleName.ts';
 import { orBackupUri } from '../files/captures/dataFileUris.ts';
 import { isGeneric } from '../files/genericFolder.ts';
-import { isFromOtherProgram, type LogFile, type Unusable } from '../files/logFile.ts';
+import { isFromExcerpts, isFromOtherProgram, type LogFile, type Unusable } from '../files/logFile.ts';
 import type { Folder } from '../grouping/hostFolders.ts';
 import { withoutDomain } from '../grouping/hostWords.ts';
 import { findOrigins, type Origin } from '../grouping/origins.ts';
@@ -147,3 +147,13 @@ const foldersOf = cachedByText((folder): readonly Folder[] => {
   }
   return folders;
 });
+
+/** Logs of the whole host that are named after the program that writes them. */
+const ACTION_LOG = /^(?:cron|sudo|dpkg|yum|dnf(?:\.rpm)?)$/;
+
+/** Whether a log is a whole host's, such as a syslog. An excerpt does not show what else ran, or what is usual. */
+export const isHostLog = (log: LogFile, snapshot: Snapshot): boolean =>
+  !isFromExcerpts(log) &&
+  (originOf(log.uri, snapshot).program === undefined ||
+    ACTION_LOG.test(stemOf(log)) ||
+    Boolean(snapshot.ensembleIfBuilt?.roster.statedHosts.get(log.uri)?.length));

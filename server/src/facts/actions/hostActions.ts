@@ -1,6 +1,6 @@
 // What users, cron, systemd and configuration management did on each host, from the hosts' own logs.
 import { blockAt, blockContains } from '../../files/blockCache.ts';
-import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
+import type { LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { SearchText } from '../../log/catalogue.ts';
 import { type HostAction, readAction, splitActionMessage } from '../../log/hostActivity.ts';
@@ -12,10 +12,11 @@ import { MINUTE_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { originOf, stemOf, withoutDomain } from '../../workspace/origin.ts';
+import { isHostLog, originOf, stemOf, withoutDomain } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { type IndexedLog, partBefore } from '../routine/tablePart.ts';
 import { type Action, isFromSudo, withEchoes } from './action.ts';
+import { KERNEL, readLinkDown } from './linkCommands.ts';
 
 export type ActionSource = 'sudo' | 'cron' | 'systemd';
 
@@ -28,6 +29,8 @@ interface SourceLog extends Span {
 export interface HostActions {
   /** By the host of the log's origin. Each list is in time order. */
   readonly byHost: ReadonlyMap<string, readonly Action[]>;
+  /** The kernel's reports that a network link went down, likewise. */
+  readonly linksDown: ReadonlyMap<string, readonly Action[]>;
   /** The time that the logs of each host cover. */
   readonly covered: ReadonlyMap<string, Span>;
   readonly sources: ReadonlyMap<string, readonly SourceLog[]>;
@@ -39,15 +42,6 @@ export interface HostActions {
 const MAX_BYTES = 16 << 20;
 /** A larger compressed log is extracted only if it may hold the last instant in question. */
 const MAX_COMPRESSED_BYTES = 1 << 20;
-/** Logs of the whole host that are named after the program that writes them. */
-const ACTION_LOG = /^(?:cron|sudo|dpkg|yum|dnf(?:\.rpm)?)$/;
-
-/** An excerpt does not show what else ran, or what is usual. */
-const isHostLog = (log: LogFile, snapshot: Snapshot): boolean =>
-  !isFromExcerpts(log) &&
-  (originOf(log.uri, snapshot).program === undefined ||
-    ACTION_LOG.test(stemOf(log)) ||
-    Boolean(snapshot.ensembleIfBuilt?.roster.statedHosts.get(log.uri)?.length));
 
 /**
  * Reads the actions in the hosts' logs, at least those that lead up to some instants. A log that cannot be read is
@@ -86,15 +80,20 @@ export async function hostActionsBefore(
           localAt: at + offsetMinutes(clock.zone.name, at) * MINUTE_MS,
           loggedSince: series.get(log.uri)?.from ?? at,
         });
-        cover(host, spanOf(indexed));
+        if (action.by !== KERNEL) cover(host, spanOf(indexed));
       }
     }
   }
+  found.sort((a, b) => a.at - b.at);
   const byHost = listsBy(
-    found.sort((a, b) => a.at - b.at),
+    found.filter(({ by }) => by !== KERNEL),
     ({ host }) => host,
   );
   return {
+    linksDown: listsBy(
+      found.filter(({ by }) => by === KERNEL),
+      ({ host }) => host,
+    ),
     byHost: new Map([...byHost].map(([host, actions]) => [host, withEchoes(actions)])),
     covered,
     sources: sourcesOf(byHost, series),
@@ -188,10 +187,14 @@ interface LoggedAction extends HostAction, LineLocation {
   readonly statedHost: string;
 }
 
-/** Every line that `readAction` reads has one of these, in any form of syslog. Other lines are not parsed. */
+const readActionOrLinkDown = (message: string): HostAction | undefined =>
+  readAction(message) ?? readLinkDown(message);
+
+/** Every line that `readActionOrLinkDown` reads has one of these, in any form of syslog. Other lines are not parsed. */
 const ACTION_TEXTS = [
   ...['COMMAND=', ' CMD (', 'Invoked with ', '/Stage[', 'Start', 'Stopp', 'Reload', 'starting ', 'SUBDEBUG '],
   ...['install ', 'upgrade ', 'remove ', 'purge ', 'Installed: ', 'Updated: ', 'Upgraded: ', 'Erased: '],
+  ...['Link is ', 'Link down', 'Link Down'],
 ].map((text): SearchText => ({ text, names: [], mode: true }));
 
 const actionsByBlock = cached((_log: LogFile) => new Map<number, Promise<LoggedAction[]>>());
@@ -209,11 +212,11 @@ async function readActions(log: LogFile, index: number): Promise<LoggedAction[]>
   return (await block.headersWith(ACTION_TEXTS))
     .flatMap((header) => block.recordsAt(header))
     .flatMap(({ stamp, line, message: inBlock }) => {
-      if (!Number.isFinite(stamp) || !readAction(inBlock)) return [];
+      if (!Number.isFinite(stamp) || !readActionOrLinkDown(inBlock)) return [];
       // A copy, because a part of a string keeps the text of its whole block in memory.
       const message = Buffer.from(inBlock.trim()).toString();
       const statedHost = withoutDomain(splitActionMessage(message).host);
-      const action = readAction(message);
+      const action = readActionOrLinkDown(message);
       return action ? { ...action, uri: log.uri, line, stamp, message, statedHost } : [];
     });
 }

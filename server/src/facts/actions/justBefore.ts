@@ -23,6 +23,12 @@ export const actionsAt = ({ hosts, from, to }: Onset, { byHost }: HostActions): 
     (host) => byHost.get(host)?.filter(({ at }) => from - LEAD_MS <= at && at <= to + SLACK_MS) ?? [],
   );
 
+/** Lists the network links that went down on the hosts of a fault as it began. */
+export const linksDownAt = ({ hosts, from, to }: Onset, { linksDown }: HostActions): Action[] =>
+  hosts.flatMap(
+    (host) => linksDown.get(host)?.filter(({ at }) => from - 2 * SLACK_MS <= at && at <= to + SLACK_MS) ?? [],
+  );
+
 const covers = (span: Span | undefined, { from, to }: Onset): boolean =>
   span !== undefined && span.from <= from - LEAD_MS && to <= span.to;
 

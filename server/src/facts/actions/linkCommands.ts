@@ -1,4 +1,5 @@
-// Recognises the commands that drop or delay packets between servers.
+// Recognises the commands that drop or delay packets between servers, and the kernel's report of a link that went down.
+import { type HostAction, splitActionMessage } from '../../log/hostActivity.ts';
 import { quorumPorts } from '../../log/ports.ts';
 import type { Cluster } from '../cluster.ts';
 import { quorumPortsOf } from '../links/quorumPorts.ts';
@@ -36,4 +37,17 @@ export function commandToShowCut(
   );
   const fitsHosts = [...plain.matchAll(ADDRESS)].every(([address]) => addresses.includes(address));
   return fitsPorts && fitsHosts ? show : undefined;
+}
+
+/** Who reports a link that went down. No user of sudo has this name. */
+export const KERNEL = 'kernel:';
+
+/** The drivers of network cards name the interface first. Those of disks and PCI slots have links too. */
+const LINK_DOWN = /\b(?:eth|en[a-z]|em|ib|p\d{1,3}p)\w{1,12}:? (?:NIC )?Link (?:is )?[Dd]own\b/;
+
+export function readLinkDown(message: string): HostAction | undefined {
+  const what = message.includes('Link ') ? LINK_DOWN.exec(message)?.[0] : undefined;
+  return what && splitActionMessage(message).program === 'kernel'
+    ? { kind: 'stop', by: KERNEL, what }
+    : undefined;
 }

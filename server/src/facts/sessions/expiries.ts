@@ -68,12 +68,20 @@ export interface ExpiredCount {
   readonly mayBeMore: boolean;
 }
 
-/** Counts each session once that expired in some spans, or just after them, if its expiry could be committed. */
-export async function countExpired(cluster: Cluster, spans: readonly Interval[]): Promise<ExpiredCount> {
+/**
+ * Counts each session once that expired in some spans, or just after them, if its expiry could be committed. Those of
+ * the spans in `except` do not count.
+ */
+export async function countExpired(
+  cluster: Cluster,
+  spans: readonly Interval[],
+  except: readonly Interval[] = [],
+): Promise<ExpiredCount> {
   const { ensemble } = cluster;
   const logged = new Map(
     spans.flatMap((span) => loggedExpiriesIn(cluster, span)).map((expiries) => [expiries.trouble, expiries]),
   );
+  for (const { trouble } of except.flatMap((span) => loggedExpiriesIn(cluster, span))) logged.delete(trouble);
   const committed: LoggedExpiries[] = [];
   let mayBeMore = false;
   for (const expiries of logged.values()) {

@@ -76,6 +76,16 @@ export function fsyncStallsOf(server: Server | undefined, { from, to }: Interval
     .map((fsync) => ({ server, fsync, from: shift(fsync.at, -(fsync.ms ?? 0)), to: fsync.at }));
 }
 
+/** Whether the fsyncs of some servers took most of the time in which a client waited before it gave up. */
+export function wasHeldUpByFsync({ from, events: [loss] }: Disruption, servers: readonly Server[]): boolean {
+  if (!loss || loss.at <= from) return false;
+  const waiting = { from, to: loss.at };
+  return servers.some((server) => {
+    const stalledMs = fsyncStallsOf(server, waiting).map((stall) => Math.max(0, overlapMs(stall, waiting)));
+    return stalledMs.reduce((sum, ms) => sum + ms, 0) >= (loss.at - from) / 2;
+  });
+}
+
 /** Finds the fsync of the leader, or of the client's server, during which a session expired. */
 export function findCausingFsync(disruption: Disruption, cluster: Cluster): FsyncStall | undefined {
   const silence = silenceOf(disruption);

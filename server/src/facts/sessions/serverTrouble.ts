@@ -94,10 +94,12 @@ const findOutagesHit = cached((disruption: Disruption, cluster: Cluster): KnownO
           disruption.to < outage.to - OUTAGE_SLACK_MS;
         if (!isDuring || isOverBefore) return false;
         const target = serverOfEvent(event, cluster);
+        if (target) return target === outage.server;
+        // An outage ends the connections that it affects as it begins, or while it stops the writes.
+        const lateMs = event.at - outage.from - outage.noWritesMs - outage.server.timeoutMs;
+        if (event.wasConnected && lateMs > (timeoutMs || MAX_NOTICE_MS)) return false;
         // One server that has long been out does not explain a failure at an unknown address.
-        return target
-          ? target === outage.server
-          : outage.noWritesMs > 0 || cluster.size <= 1 || from - outage.from <= MAX_NOTICE_MS;
+        return outage.noWritesMs > 0 || cluster.size <= 1 || from - outage.from <= MAX_NOTICE_MS;
       }),
     );
   if (!expiry) return [];

@@ -5,6 +5,7 @@ import { votersAt } from '../../facts/history/clusterTimeline.ts';
 import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { isOnlyGcLogs } from '../../facts/pauses/gcOnlyServers.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
+import { firstStartsOf } from '../../facts/sessions/aftermath.ts';
 import { witnessesAt } from '../../facts/sessions/witnesses.ts';
 import { majorityWriteIn } from '../../facts/storage/writes.ts';
 import { keptQuorumText } from '../../incidents/impactTexts.ts';
@@ -38,7 +39,9 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   const [stop] = runsWhere(
     phases,
     (phase) => phase.writes === 'no' || (phase.isPresumedStopped && !mayBeOnlyQuiet(phase)),
-  ).sort((a, b) => distanceOf(a) - distanceOf(b));
+  )
+    .filter((run) => run.to > moment.from || !isFirstStart(run, history))
+    .sort((a, b) => distanceOf(a) - distanceOf(b));
   if (stop) {
     const stopped = stoppedState(stop, moment);
     if (stop.to > moment.from || !isServingThroughout(atMoment, moment)) return stopped;
@@ -50,6 +53,12 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
   const written = answer.writers && (await stateByWrites(moment, history));
   return written ?? unknownState(moment, answer, history);
 }
+
+/** Whether a time without writes is only that before the ensemble first served. */
+const isFirstStart = ({ to }: Span, history: History): boolean =>
+  history.cluster.servers.some((server) =>
+    firstStartsOf(server).some((start) => start.from <= to && to <= start.to),
+  ) && history.phasesIn({ from: to - MINUTE_MS, to }).every(({ writes }) => writes !== 'yes');
 
 /** Says what the clients saw, and why the servers' logs do not show the state. */
 async function unknownState(moment: Span, answer: Correlation, history: History): Promise<EnsembleState> {

@@ -76,6 +76,10 @@ export function lineBlocks(
   ]);
 }
 
+/** The heading says so if the time zone of the asked line is assumed. */
+const isZoneOfPivot = ({ zone }: LogHits, { pivot }: Correlation): boolean =>
+  pivot.zone.assumed === true && pivot.zone.name === zone.name;
+
 /** Lays out one row for each server and open log, the other end first, and names the folded logs that could not be searched. */
 export function serverBlocks(
   { otherEnds, servers, logs, foldedLogs }: CorrelationLayout,
@@ -100,7 +104,10 @@ export function serverBlocks(
         !status && log && markReason(log, answer),
         log?.remark,
         !status && log?.clockNote,
-        log?.zone.assumed && line && t('time zone {0} assumed', zoneLabel(log.zone.name)),
+        log?.zone.assumed &&
+          line &&
+          !isZoneOfPivot(log, answer) &&
+          t('time zone {0} assumed', zoneLabel(log.zone.name)),
         !status && isDecodedFormat(log?.format ?? '') && t('decoded'),
         // The nearest line of a silent log is not about this moment.
         line?.line === undefined || (status && log?.landing === 'silent')

@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import { mayBeNetworkFault } from '../../diagnosis/traits.ts';
 import { formatNameList } from '../../facts/names.ts';
 import { compareNames } from '../../facts/pauses/gcNodes.ts';
 import { type ClientLog, clientsOf, isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
@@ -42,9 +43,15 @@ export async function withAffectedClients(
       (isPlannedWork(incident)
         ? findRolloutBehind(disruption, cluster) !== undefined
         : ends.some(({ server }) => server.node === incident.first.node));
-    return [
+    const all = [
+      ...(isHit ? incidents.filter((incident) => isOnCutOffHost(disruption, incident)) : []),
       ...(ends.length > 0 ? incidents.filter(beginsWithEnd) : []),
       ...outages.flatMap(({ server, from }) => byOutage.get(`${server.node} ${from}`) ?? []),
+    ];
+    // Of incidents that overlap, the last one that had begun cost the connection.
+    const lostAt = disruption.events[0]?.at ?? disruption.from;
+    return [
+      ...all.filter(({ from }) => !all.some((later) => from < later.from && later.from <= lostAt)),
       ...bursts.filter(({ from, to }) => expiredAt !== undefined && from <= expiredAt && expiredAt <= to),
     ];
   };
@@ -107,6 +114,21 @@ async function findUnlisted(
     .slice(-MAX_UNLISTED);
   const isUnexplained = (await withCauses(candidates, incidents.cluster)).map(isInconclusive);
   return new Set(candidates.filter((_, index) => isUnexplained[index]));
+}
+
+/** Whether a client's connection timed out while the network failed the server on its own host. */
+function isOnCutOffHost({ client, events: [loss] }: Disruption, { outages, cause }: Incident): boolean {
+  return (
+    loss?.kind === 'read-timeout' &&
+    outages.some(
+      ({ node, from, to, fault }, index) =>
+        node === client?.host &&
+        from <= loss.at &&
+        loss.at <= to &&
+        (fault ?? index === 0) &&
+        mayBeNetworkFault(fault ?? cause),
+    )
+  );
 }
 
 /** An application may react this long before the servers notice an incident, or after its end. */

@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import { parseSessionId } from '../../zookeeper/ids.ts';
 import { messagesOf } from '../../facts/messages/messages.ts';
+import { countExpired } from '../../facts/sessions/expiries.ts';
 import { hasTransactions } from '../../facts/storage/writes.ts';
 import { disruptionsOf } from '../../incidents/disruptions.ts';
 import { ephemeralOverlapText } from '../../incidents/ephemeralOverlap.ts';
@@ -32,7 +33,12 @@ export async function withClientImpact(
   control: TaskControl,
 ): Promise<Incident[]> {
   const { cluster } = clusterIncidents;
-  const incidents = await withAffectedClients(listed, snapshot, clusterIncidents, control);
+  const incidents = await withAffectedClients(
+    await mapConcurrently(listed, 1, (incident) => withOwnExpiries(incident, clusterIncidents)),
+    snapshot,
+    clusterIncidents,
+    control,
+  );
   const candidates = incidents.filter(
     ({ sessionsExpired, from, to }) =>
       sessionsExpired > 0 && hasTransactions({ from: instant(from), to: instant(to) }, cluster),
@@ -63,6 +69,19 @@ export async function withClientImpact(
     const statements = [...incident.statements, ...asContext(asStatements('impact', ...clientImpact))];
     return { ...incident, statements, clientImpact };
   });
+}
+
+/** Counts an expired session only under the last incident that had begun by then. */
+async function withOwnExpiries(
+  incident: Incident,
+  { serverIncidents, cluster }: ClusterIncidents,
+): Promise<Incident> {
+  const { from, to, sessionsExpired, outages } = incident;
+  if (sessionsExpired === 0 || outages.length === 0) return incident;
+  const later = serverIncidents.filter((other) => from < other.from && other.from < to);
+  if (later.length === 0) return incident;
+  const { count } = await countExpired(cluster, [{ from: instant(from), to: instant(to) }], later);
+  return { ...incident, sessionsExpired: Math.min(count, sessionsExpired) };
 }
 
 const uncheckedNote = (): string =>

@@ -1,7 +1,9 @@
 // Decides which findings share a block of the answer, and in which order the blocks come.
-import { isOfVictim } from '../../diagnosis/onsets.ts';
+import { presentSentences } from '../../advice/step.ts';
+import { isOfVictim, suddenFaultOf } from '../../diagnosis/onsets.ts';
 import { losesData } from '../../diagnosis/traits.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
+import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type {
   Incident,
@@ -15,7 +17,6 @@ import type {
 } from '../../protocol/incidents.ts';
 import { seriesTexts } from './dropoutSeries.ts';
 import { mostHarmful } from './harm.ts';
-import { paragraph } from './sentences.ts';
 import { rankFindings } from './summary.ts';
 
 type Answer = Pick<IncidentsAnswer, 'incidents' | 'problems' | 'recurrences'>;
@@ -30,7 +31,7 @@ export interface FindingGroup {
   readonly cause: IncidentCause;
   readonly recurrence?: Recurrence;
   /** On the first of the causes by which one server dropped out: all its dropouts, and their sum in words. */
-  readonly series?: { readonly incidents: readonly Incident[]; readonly words: string };
+  readonly series?: { readonly incidents: readonly Incident[]; readonly sentences: readonly string[] };
 }
 
 /** Groups the findings of an answer, the worst first. */
@@ -38,7 +39,7 @@ export function groupFindings(answer: Answer): FindingGroup[] {
   return rankFindings(answer).flatMap(({ entry, causes }) => {
     if (!causes) return groupOfEntry(entry, answer);
     const incidents = incidentsAt(entry.incidents, answer);
-    const series = { incidents, words: paragraph(seriesTexts(incidents).sentences) };
+    const series = { incidents, sentences: presentSentences(seriesTexts(incidents).sentences) };
     return causes.map((cause, index) => ({ ...groupOfEntry(cause, answer), ...(index === 0 && { series }) }));
   });
 }
@@ -77,9 +78,11 @@ function groupOfEntry(entry: SummaryEntry, answer: Answer): FindingGroup {
 export function isCoveredByIncidents(finding: ListedFinding, incidents: readonly Incident[]): boolean {
   if (finding.findingType !== 'problem' || finding.undated || finding.harm === 'data') return false;
   const { subject, cause, count, clientImpact = [], occurrenceStarts = [startOf(finding)] } = finding;
+  // A client's own logs cannot tell a fault of its link from one of the servers.
+  const isOnlyEffect = isOfVictim(cause) || isUnknownCause(cause) || suddenFaultOf(cause) === 'link';
   const naming = incidents.filter(
     (incident) =>
-      (isOfVictim(cause) || cause.id === incident.cause.id) &&
+      (isOnlyEffect || cause.id === incident.cause.id) &&
       incident.affectedClients?.some(({ name }) => name === subject),
   );
   const isCovered = (at: number): boolean =>

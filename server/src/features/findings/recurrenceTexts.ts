@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import type { Sentences } from '../../advice/step.ts';
+import { presentSentences, type Sentences } from '../../advice/step.ts';
 import { silenceSuspects } from '../../diagnosis/pauseTexts.ts';
 import { endsProcess, isAggravating, isFreeze, isJvmPause } from '../../diagnosis/traits.ts';
 import type { Server } from '../../facts/cluster.ts';
@@ -7,10 +7,11 @@ import { capitalised, formatServerList } from '../../facts/names.ts';
 import { regularIntervalMs } from '../../facts/recurring/rhythm.ts';
 import { MIN_NOTICEABLE_MS } from '../../incidents/boundTexts.ts';
 import { keptQuorumText } from '../../incidents/impactTexts.ts';
-import { asStatements, distinctStatements } from '../../incidents/statements.ts';
+import { asFurtherFaults, asStatements, distinctStatements } from '../../incidents/statements.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentCause, Recurrence, ServerName } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
+import type { Statement } from '../../protocol/statements.ts';
 import { countedTitle } from '../../protocol/title.ts';
 import { affectedClientsTexts } from './affectedClients.ts';
 import { causeSentences, faultsOf } from './causeTexts.ts';
@@ -53,12 +54,15 @@ export function recurrenceTexts(
   const lengthsMs = statedLengths(repeats);
   // A server may stay out for much longer than it paused.
   const longest = longestOutageText(incidents, lengthsMs ? Math.max(...lengthsMs) : 0);
+  const causes = presentSentences(commonCauseSentences(repeats, label));
   const statements = distinctStatements([
     ...asStatements('headline', countSentence(repeats, subject, lengthsMs)),
     ...asStatements('detail', ...scopeSentences(repeats)),
-    ...asStatements('headline', ...commonCauseSentences(repeats, label)),
-    ...asStatements('detail', ...detailSentences(repeats, subject)),
-    ...asStatements('impact', longest, ...impactSentences(incidents, totalOutages)),
+    ...asStatements(causes.length > 1 ? 'detail' : 'headline', ...causes),
+    ...asStatements('detail', ...detailSentences(repeats)),
+    ...asFurtherFaults(undefined, ...otherServerSentences(repeats, subject)),
+    ...asStatements('impact', longest),
+    ...impactStatements(incidents, totalOutages),
   ]);
   return {
     findingType: 'recurrence',
@@ -170,17 +174,23 @@ function commonCauseSentences(repeats: RepeatedIncidents, label: string): Senten
   return [t('Cause: {0}.', needsWords ? cause.words : label)];
 }
 
-function detailSentences(repeats: RepeatedIncidents, subject: Subject): Sentences {
-  const { incidents, example, host, servers = [], stalledServers = [], droppedOthers = 0 } = repeats;
+function detailSentences(repeats: RepeatedIncidents): Sentences {
+  const { incidents, example, servers = [] } = repeats;
+  return [
+    areFreezes(repeats) &&
+      example.cause.certainty === 'possible' &&
+      t('Possible causes: {0}.', silenceSuspects(servers.every(({ gcLogs }) => gcLogs.length > 0))),
+    aggravationText(incidents),
+  ];
+}
+
+function otherServerSentences(repeats: RepeatedIncidents, subject: Subject): Sentences {
+  const { example, host, servers = [], stalledServers = [], droppedOthers = 0 } = repeats;
   const { cause } = example;
   const isOther = ({ node }: Server): boolean => !hasServer(subject.servers, { node });
   const stalled = stalledServers.filter(isOther);
   const others = servers.filter((other) => isOther(other) && !stalled.includes(other));
   return [
-    areFreezes(repeats) &&
-      cause.certainty === 'possible' &&
-      t('Possible causes: {0}.', silenceSuspects(servers.every(({ gcLogs }) => gcLogs.length > 0))),
-    aggravationText(incidents),
     others.length > 0 &&
       !host &&
       !isUnknownCause(cause) &&
@@ -285,18 +295,20 @@ function noWritesText(incidents: readonly Incident[], mayBeMore: boolean, total:
 }
 
 /** Sums up the impact. `total` counts the outages that the answer speaks of, analysed or not. */
-export function impactSentences(
+export function impactStatements(
   incidents: readonly Incident[],
   total = countDropouts(incidents),
-): (string | false | undefined)[] {
+): Statement[] {
   const blocking = incidents.filter((incident) => writeStopMs(incident) >= MIN_NOTICEABLE_MS);
   const mayBeMore = incidents.some(
     (incident) =>
       (incident.quorumUnknown ?? incident.endUnknown) && writeStopMs(incident) < MIN_NOTICEABLE_MS,
   );
-  return [
-    incidents.at(-1)?.open && t('The last outage is not over when the logs end.'),
-    blocking.length > 0 && noWritesText(blocking, mayBeMore, total),
+  const stopped: Statement[] =
+    blocking.length > 0
+      ? [{ role: 'impact', text: noWritesText(blocking, mayBeMore, total), writes: 'no' }]
+      : [];
+  const others = [
     incidents.every(({ quorumKept }) => quorumKept) && keptQuorumText(),
     incidents.some(({ sessionsExpired }) => sessionsExpired > 0) && expiredSessionsText(incidents),
     ...affectedClientsTexts(incidents),
@@ -304,5 +316,10 @@ export function impactSentences(
       const summedUp = [expiredSessionsText([incident]), ...affectedClientsTexts([incident])];
       return (incident.clientImpact ?? []).filter((sentence) => !summedUp.includes(sentence));
     })[0],
+  ];
+  return [
+    ...asStatements('impact', incidents.at(-1)?.open && t('The last outage is not over when the logs end.')),
+    ...stopped,
+    ...asStatements('impact', ...others),
   ];
 }

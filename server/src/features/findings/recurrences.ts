@@ -24,6 +24,7 @@ import type {
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { withChecksFirst } from '../verdict/fittingActions.ts';
 import { faultsOf, networkVerdict } from './causeTexts.ts';
 import { mayExplain } from './chronic.ts';
 import { findCommonTraits } from './commonTraits.ts';
@@ -173,6 +174,12 @@ const withSteps = (cause: IncidentCause, steps: Step[]): IncidentCause => ({
   fix: sentences(...steps.map(({ words }) => words)),
 });
 
+/** Begins the steps with the check of an action that fits the fault, if it came before the first occurrence. */
+function withFirstCheck(cause: IncidentCause, [first]: readonly Incident[]): IncidentCause {
+  const checks = first?.cause.steps?.filter(({ checksAction }) => checksAction) ?? [];
+  return checks.length > 0 && cause.steps ? withSteps(cause, withChecksFirst(checks, cause.steps)) : cause;
+}
+
 /** Counts the unexplained dropouts that a server logged as the leader. Either end of the link may be at fault. */
 const countDroppedBy = ({ node }: ServerName, incidents: ClusterIncidents['serverIncidents']): number =>
   incidents.filter(
@@ -197,8 +204,12 @@ export async function withComparisons(
 ): Promise<{ recurrences: Recurrence[]; notes: string[] }> {
   const enriched = await mapConcurrently([...recurrences.entries()], 1, async ([rank, recurrence]) => {
     const occurrences = recurrence.incidents.map((index) => all[index] as Incident);
+    const checked = (cause: IncidentCause): IncidentCause => withFirstCheck(cause, occurrences);
     if (rank >= MAX_COMPARED || mayBePlanned(recurrence.cause))
-      return { ...recurrence, cause: await withRecordingStep(recurrence.cause, occurrences, cluster) };
+      return {
+        ...recurrence,
+        cause: checked(await withRecordingStep(recurrence.cause, occurrences, cluster)),
+      };
     const { omitted, ...findings } = await compareOccurrences(
       occurrences,
       recurrence.host,
@@ -208,12 +219,14 @@ export async function withComparisons(
     );
     return {
       ...recurrence,
-      cause: await followFindings(
-        recurrence.cause,
-        findings,
-        problems.find((problem) => mayExplain(problem, occurrences)),
-        occurrences,
-        cluster,
+      cause: checked(
+        await followFindings(
+          recurrence.cause,
+          findings,
+          problems.find((problem) => mayExplain(problem, occurrences)),
+          occurrences,
+          cluster,
+        ),
       ),
       inCommon: findings.inCommon,
       ...(omitted !== undefined && { inCommonNote: omitted }),
@@ -246,11 +259,8 @@ async function followFindings(
   if (check)
     return withSteps(cause, [{ ...check, words: sentences(condition?.words, check.words) }, ...immediate]);
   if (!subject) return withRecordingStep(withSteps(cause, remaining), occurrences, cluster);
-  // The steps for a measured fault rest on evidence, and so come before a coincidence.
-  if (isNetworkFault(cause) && cause.certainty === 'proven') {
-    const words = t('Check whether {0} is related. Its timing may be a coincidence.', subject);
-    return withSteps(cause, [...immediate, { words }]);
-  }
+  // The steps for a measured fault rest on evidence. A coincidence gets none.
+  if (isNetworkFault(cause) && cause.certainty === 'proven') return withSteps(cause, immediate);
   const words = t(
     '{0} came shortly before, so start there. Find what triggers it, and see whether the incidents stop without it.',
     subject,

@@ -2,6 +2,7 @@ import { t } from '#translate';
 import { categoryOf, explainsErrors, losesData, mayBePlanned } from '../../diagnosis/traits.ts';
 import { capitalised } from '../../facts/names.ts';
 import {
+  asBrief,
   asStatements,
   distinctStatements,
   withHeadline,
@@ -37,7 +38,7 @@ import {
 import {
   aggravationOf,
   aggravationText,
-  impactSentences,
+  impactStatements,
   lengthText,
   longestOutageText,
 } from './recurrenceTexts.ts';
@@ -205,7 +206,7 @@ const briefStatements = ({ statements }: ListedFinding, isOnlyOne: boolean): Sta
 /** Makes lost data the headline, before the fault that it was seen with. */
 const afterDataLoss = ({ servers, words }: IncidentCause, statements: readonly Statement[]): Statement[] => [
   ...withHeadline([t('{0}: {1}.', capitalised(formatServers(servers)), words.replace(/\.$/, ''))]),
-  ...withRoleChanged(withRoleChanged(statements, 'headline', 'detail'), 'state', 'impact').filter(
+  ...withRoleChanged(withRoleChanged(statements, 'headline', 'also'), 'state', 'impact').filter(
     ({ role }) => role !== 'before',
   ),
 ];
@@ -263,7 +264,10 @@ function seriesCandidate(
       ...entryFields(
         isLasting(entry)
           ? [...lasting, ...asStatements('detail', ...sentences)]
-          : withHeadline([...sentences, longestOutageText(incidents), ...impactSentences(incidents)]),
+          : [
+              ...withHeadline([...sentences, longestOutageText(incidents)]),
+              ...asBrief(impactStatements(incidents)),
+            ],
       ),
       ...(sharedCause && !isLasting(entry) && { cause: sharedCause }),
       harm: entry.harm === 'other' ? 'recurring' : entry.harm,

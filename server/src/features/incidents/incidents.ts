@@ -180,7 +180,7 @@ async function incidentsOfEnsemble(
           ]
         : []),
       ...[partialHistoryNote(await diagnosedHistory(cluster)) ?? []].flat(),
-      ...(await timeNotes(snapshot)),
+      ...(await timeNotes(snapshot, isBrief)),
       ...unseenRolloutNotes(requested, { from, to }),
       ...(await quietServerNotes(cluster)),
       ...(await coverageNotes(cluster, counts, { from, to })),

@@ -132,7 +132,12 @@ async function nearestRun(
   const last = run.at(-1);
   const nearest = all[index];
   if (!first || !last || !nearest) return undefined;
-  const { sentences, fix, evidence } = (await finding.describeOccurrence?.(index)) ?? {
+  const {
+    sentences,
+    effects = [],
+    fix,
+    evidence,
+  } = (await finding.describeOccurrence?.(index)) ?? {
     ...finding,
     evidence: finding.evidence.map((line) => {
       if (!line || start === 0 || !isSameLine(line, all[0])) return line;
@@ -144,6 +149,7 @@ async function nearestRun(
   const narrowed = {
     ...finding,
     sentences,
+    effects,
     fix,
     evidence,
     ...(starts.length > 1 && { ...span, count: run.length }),

@@ -30,7 +30,7 @@ import {
 } from '../../facts/sessions/clientLogs.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf, serversWithCause } from '../../incidents/mainCause.ts';
-import { describedBy, withHeadline } from '../../incidents/statements.ts';
+import { asStatements, describedBy, withFirstBrief, withHeadline } from '../../incidents/statements.ts';
 import { titleWithServers } from '../../incidents/titles.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
@@ -301,13 +301,16 @@ export async function toProtocolProblem(
   const client = clientOf(problem, cluster);
   const [first = '', ...rest] = presentSentences(problem.sentences);
   const isNamed = client !== undefined && isWorthNaming(client, cluster);
-  const all = presentSentences([
-    isNamed ? withClientName(first, client.name) : first,
-    ...rest,
-    problem.repair?.text,
-    !isNamed && whichClientText(client, cluster),
-    problem.atLeast && t('There may be more, because only a part of the logs was counted.'),
-  ]);
+  const all = [
+    ...withHeadline([isNamed ? withClientName(first, client.name) : first, ...rest], 0),
+    ...asStatements(
+      'impact',
+      ...(problem.effects ?? []),
+      problem.repair?.text,
+      !isNamed && whichClientText(client, cluster),
+      problem.atLeast && t('There may be more, because only a part of the logs was counted.'),
+    ),
+  ];
   const name = client && isUnnamedClient(client) ? undefined : subject;
   const title =
     name === undefined && servers.length > 0
@@ -324,8 +327,8 @@ export async function toProtocolProblem(
     ...(problem.atLeast && { atLeast: true }),
     ...(count >= MIN_CHRONIC_COUNT &&
       servers.some(({ timeoutMs }) => longestStallMs >= timeoutMs / 2) && { chronic: true }),
-    cause: await toProtocolCause(problem, cluster),
-    ...describedBy(withHeadline(all, 2)),
+    cause: await toProtocolCause(problem, cluster, to),
+    ...describedBy(withFirstBrief(all, 2)),
     ...(client && { harm: harmToClient(problem, count, harmsClients(problem)) }),
     ...title,
     lines,

@@ -25,6 +25,7 @@ function adviceOf(
 export const toProtocolCause = async (
   cause: Diagnosed<Finding | ProblemFinding>,
   cluster: Cluster,
+  from: number,
   affected = cause.servers,
   stillOut: readonly Server[] = [],
 ): Promise<IncidentCause> => ({
@@ -36,5 +37,9 @@ export const toProtocolCause = async (
   servers: cause.servers.map(toProtocolName),
   ...(cause.knownBug && { knownBug: cause.knownBug }),
   ...(cause.repair && { fixedAt: cause.repair.at }),
-  ...(await advise(adviceOf(cause, stillOut), affected, cluster, { certainty: cause.certainty, stillOut })),
+  ...(await advise(adviceOf(cause, stillOut), affected, cluster, {
+    certainty: cause.certainty,
+    stillOut,
+    from,
+  })),
 });

@@ -72,6 +72,7 @@ async function describeIncident(
           )({ ...deployment, capturedOn }, servers),
       },
       cluster,
+      from,
       serversWithCause(finding, found),
       stillOut,
     );
@@ -159,7 +160,7 @@ export async function burstToIncident(burst: ExpiredSessions, cluster: Cluster):
     kind: 'sessions-expired',
     first: toProtocolName(cause.servers[0] ?? server),
     ensemble: cluster.ensemble.name,
-    cause: await toProtocolCause(cause, cluster),
+    cause: await toProtocolCause(cause, cluster, cause.since ?? from),
     alsoSeen: [],
     outages: [],
     noWritesMs: 0,

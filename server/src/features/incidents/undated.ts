@@ -6,7 +6,7 @@ import { mainCauseOf } from '../../incidents/mainCause.ts';
 import { describedBy, withHeadline } from '../../incidents/statements.ts';
 import { titleWithServers } from '../../incidents/titles.ts';
 import type { StandIn } from '../../log/format.ts';
-import type { Incident, IncidentsAnswer, LineLocation, Problem } from '../../protocol/incidents.ts';
+import type { Incident, IncidentsAnswer, LineLocation, Problem, Step } from '../../protocol/incidents.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { standInsOf } from '../../workspace/standIns.ts';
@@ -149,11 +149,12 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
     ...at,
     line: lines[at.line]?.line ?? 0,
   });
-  const { at, knownBug } = problem.cause;
+  const { at, knownBug, steps } = problem.cause;
   return {
     ...asUndated(problem),
     cause: {
       ...problem.cause,
+      ...(steps && { steps: steps.map(withoutSinceDate) }),
       ...(at && { at: toOriginalLine(at) }),
       ...(knownBug && { knownBug: { ...knownBug, at: toOriginalLine(knownBug.at) } }),
     },
@@ -165,3 +166,6 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
     }),
   };
 }
+
+const withoutSinceDate = (step: Step): Step =>
+  step.command ? { ...step, command: step.command.replace(/ --since \d{4}-\d\d-\d\d/, '') } : step;

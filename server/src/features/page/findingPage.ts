@@ -19,13 +19,13 @@ export function findingPage(
   details: readonly OutputBlock[],
   isDraft = false,
 ): Page {
-  const { title, text } = withSentenceAsTitle(finding);
+  const { title } = withSentenceAsTitle(finding);
   const { leading, rest } = splitAtStory(finding);
   return {
     title,
     label: finding.title,
     blocks: [
-      ...[startText, text].filter(Boolean).map((paragraph) => ({ text: paragraph })),
+      ...(startText ? [{ text: startText }] : []),
       ...(leading.length > 0 ? [{ fields: leading }] : []),
       ...(isDraft
         ? [{ text: t('Reading logs…') }]

@@ -81,8 +81,8 @@ function rowsOf(block: OutputBlock): string[][] {
   return 'list' in block ? block.list.map((text) => [`  ${text}`]) : [];
 }
 
-const entryLines = ({ prefix, title, verdict, headline, text, fields }: Entry): string[] => [
-  `${prefix}  ${sentences(verdict?.words, headline, text) || title}`,
+const entryLines = ({ prefix, title, headline, fields }: Entry): string[] => [
+  `${prefix}  ${headline || title}`,
   ...fieldLines(fields),
 ];
 

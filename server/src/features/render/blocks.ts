@@ -1,6 +1,5 @@
 import { t } from '#translate';
-import { sentences } from '../../advice/step.ts';
-import type { FindingVerdict, Step } from '../../protocol/incidents.ts';
+import type { Step } from '../../protocol/incidents.ts';
 import type { PageTarget } from '../../protocol/page.ts';
 
 /** A part of a line or cell. Only an editor's page shows more of it than `text`. */
@@ -68,7 +67,10 @@ export interface Quote {
 /** A step that an editor's page offers as a link. */
 export type LinkedStep = Step & { readonly link?: string };
 
-export type LabelledField = { readonly label: string } &
+/** The parts of a finding's block that its shorter forms choose from. */
+export type BlockPart = 'why' | 'when' | 'evidence' | 'steps';
+
+export type LabelledField = { readonly label: string; readonly part?: BlockPart } &
   /** If present, `steps` or `list` is shown instead of `text`, which has the same content. */
   (
     | {
@@ -87,11 +89,8 @@ export interface Entry {
   readonly prefix: string;
   /** A short label, for formats that have headings. */
   readonly title: string;
-  /** The details, which follow the headline or the verdict. */
-  readonly text: string;
-  /** What happened. Absent if there is a verdict. */
+  /** What happened, and to whom. */
   readonly headline?: string | undefined;
-  readonly verdict?: FindingVerdict | undefined;
   readonly fields: readonly LabelledField[];
   /** What a brief style left out. A page and a report fold it. */
   readonly folded?: readonly LabelledField[];
@@ -137,10 +136,6 @@ export interface Page {
 /** Makes the headline the title, so that heading and text do not say the same. */
 export const withSentenceAsTitle = (entry: Entry): Entry =>
   entry.headline ? { ...entry, title: entry.headline.replace(/[.。]$/, ''), headline: undefined } : entry;
-
-/** Lists the statements of an entry's verdict, and then its text. Each begins a line. */
-export const entryTexts = ({ verdict, headline, text }: Entry): string[] =>
-  [...(verdict?.statements ?? []), sentences(headline, text)].filter(Boolean);
 
 /** Splits the fields of an entry into those before its story, and the story with all that follows. */
 export function splitAtStory({ fields }: Entry): { leading: LabelledField[]; rest: LabelledField[] } {

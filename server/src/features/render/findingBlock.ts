@@ -1,35 +1,33 @@
 // The block of a finding, which the terminal, a pipe, the page, the report and Copy all show.
 import { t } from '#translate';
 import { sentences } from '../../advice/step.ts';
-import { isOnlyProcessEnd } from '../../diagnosis/traits.ts';
-import { isStopOrKill } from '../../protocol/causeTraits.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
-import type {
-  Finding,
-  Incident,
-  IncidentCause,
-  ListedFinding,
-  Problem,
-  Recurrence,
-} from '../../protocol/incidents.ts';
-import { isSameLine } from '../../protocol/lineLocation.ts';
+import type { Finding, Incident, ListedFinding, Problem, Recurrence } from '../../protocol/incidents.ts';
 import { type FindingTarget, pageTargetOf } from '../../protocol/page.ts';
-import { type Statement, textsIn } from '../../protocol/statements.ts';
+import type { Statement } from '../../protocol/statements.ts';
 import type { RepairPlace } from '../../protocol/steps.ts';
 import { type TrafficRow, trafficRows } from '../../protocol/traffic.ts';
 import type { FindingGroup } from '../findings/groups.ts';
 import { lengthText } from '../findings/recurrenceTexts.ts';
-import type { Entry, LabelledField, Quote } from './blocks.ts';
+import type { BlockPart, Entry, LabelledField, Quote } from './blocks.ts';
 import {
   adviceFields,
+  asPart,
   listField,
   locationText,
   type OutputStyle,
   repairField,
-  serverList,
   textField,
   toSecond,
 } from './incidentBlocks.ts';
+import {
+  alsoField,
+  headlineOf,
+  impactField,
+  stoppedWritesText,
+  undescribedFaults,
+  whyField,
+} from './statementFields.ts';
 import {
   beforeQuotes,
   briefStory,
@@ -71,15 +69,16 @@ export function findingBlock(group: FindingGroup, outputStyle: OutputStyle, numb
     target: recurrence ? recurrenceTarget(incidents[0] as Incident) : pageTargetOf(example),
     title: (recurrence ?? example).title,
     headline,
-    text: detailsText(statements),
     fields: [
+      ...whyField(statements),
+      ...alsoField(statements, style, recurrence ? [] : undescribedFaults(example, statements)),
       ...whenField(group, style, numberOf),
-      ...textField(t('Impact'), impactText(group)),
+      ...impactField(statements, example.findingType !== 'incident' || example.open),
       ...clues,
       ...(style.isBrief ? beforeField(group, style) : folded),
-      ...quoteField(t('Evidence'), evidence),
+      ...asPart('evidence', quoteField(t('Evidence'), evidence)),
       ...listField(t('Ruled out'), recurrence?.ruledOut ?? []),
-      ...(recurrence ? [] : asideFields(example, statements)),
+      ...(recurrence ? [] : trafficGapField(example)),
       ...adviceFields({ ...example, cause }, repairPlaceIn(style)),
     ],
     ...(style.isBrief && {
@@ -93,20 +92,36 @@ function repairPlaceIn({ isFull, isBrief, lacksFolds }: OutputStyle): RepairPlac
   return isBrief && !lacksFolds ? 'fold' : 'elsewhere';
 }
 
-/** Cuts a block to its deciding row and its first step. A risky step is shown only with its procedure. */
-export function shortBlock(block: Entry, { example, cause }: FindingGroup, style: OutputStyle): Entry {
+/** Cuts a block to its headline, and to its effect on writes if they stopped. */
+export const shortestBlock = (block: Entry, { statements }: FindingGroup): Entry => ({
+  ...block,
+  fields: textField(t('Impact'), stoppedWritesText(statements)),
+  folded: [],
+});
+
+/** Adds the deciding row and the first step to {@link shortestBlock}. A risky step is shown only with its procedure. */
+export function shortBlock(block: Entry, group: FindingGroup, style: OutputStyle): Entry {
+  const { example, cause, recurrence } = group;
   const dated = withDatesIfNeeded(style, instantsOf(example));
   const deciding = briefStory(example, dated, 1).map((quote) => withoutRepeatedNote(quote, block.headline));
-  const fields = block.fields.flatMap((field): LabelledField[] => {
-    if (field.label === t('Evidence')) return quoteField(field.label, deciding);
-    if (field.label === t('Also at')) return [field];
-    if (field.label !== t('What to do') || 'quotes' in field) return [];
-    const [step] = field.steps ?? [];
+  const fieldsOf = (wanted: BlockPart): LabelledField[] => block.fields.filter(({ part }) => part === wanted);
+  const firstStep = fieldsOf('steps').flatMap((field): LabelledField[] => {
+    const [step] = ('steps' in field && field.steps) || [];
     if (!step) return [field];
     return step.risk ? [] : [{ label: field.label, text: step.words, steps: [step] }];
   });
-  // The details say that the cause is not known.
-  return { ...block, text: hasOpenCause(cause) ? block.text : '', fields, folded: [] };
+  const shortest = shortestBlock(block, group);
+  return {
+    ...shortest,
+    fields: [
+      // A headline does not say that its cause is not known.
+      ...(hasOpenCause(cause) ? fieldsOf('why') : []),
+      ...(recurrence ? [] : fieldsOf('when')),
+      ...shortest.fields,
+      ...quoteField(t('Evidence'), deciding),
+      ...firstStep,
+    ],
+  };
 }
 
 export const recurrenceTarget = ({ from, ensemble }: Incident): FindingTarget => ({
@@ -115,26 +130,6 @@ export const recurrenceTarget = ({ from, ensemble }: Incident): FindingTarget =>
   ensemble,
 });
 
-/** A loss of data leads the headline. */
-export const headlineOf = (statements: readonly Statement[]): string =>
-  sentences(...textsIn(statements, 'loss'), ...textsIn(statements, 'headline'));
-
-/** Joins the details of a finding. Those that are only context stand in for them in a summary. */
-export function detailsText(statements: readonly Statement[]): string {
-  const own = statements.filter(({ isContext }) => !isContext);
-  return sentences(...textsIn(own, 'detail', 'guess', 'remark'));
-}
-
-/** Begins with the servers while one is still out, and otherwise with the writes. The clients come last. */
-function impactText({ statements, example }: FindingGroup): string {
-  const state = textsIn(statements, 'state');
-  const impact = statements.filter(({ role }) => role === 'impact');
-  const isStateFirst = example.findingType === 'incident' && !example.open;
-  const early = impact.filter(({ isContext }) => !isContext && !isStateFirst);
-  const late = impact.filter((statement) => !early.includes(statement));
-  return sentences(...textsIn(early, 'impact'), ...state, ...textsIn(late, 'impact'));
-}
-
 function beforeField({ example, incidents, recurrence }: FindingGroup, style: OutputStyle): LabelledField[] {
   if (!recurrence) return quoteField(t('Before'), beforeQuotes(example, style));
   const common = commonActionQuotes(incidents, style);
@@ -142,29 +137,46 @@ function beforeField({ example, incidents, recurrence }: FindingGroup, style: Ou
   return quoteField(t('Before'), common.length > 0 ? common : beforeQuotes(incidents[0] as Incident, style));
 }
 
-/** Lists all incidents of a recurrence, or else the other occurrences of a finding. */
+/** Lists the incidents of a group. Those that its headline is not true of get a row with their own. */
 function whenField(group: FindingGroup, style: OutputStyle, numberOf?: Numbering): LabelledField[] {
-  const { example, incidents, recurrence } = group;
+  const { example, incidents, recurrence, statements } = group;
   if (example.findingType === 'problem') return repeatsField(example, style);
-  const listed = recurrence ? incidents : incidents.filter((incident) => incident !== example);
-  if (!numberOf || listed.length === 0) return [];
-  const texts = listed.map((incident) => {
-    const start = `#${numberOf(incident)} ${toSecond(style.time(incident.startFailedAt ?? incident.from))}`;
+  if (!numberOf || incidents.length < (recurrence ? 1 : 2)) return [];
+  const startText = (incident: Incident): string =>
+    `#${numberOf(incident)} ${toSecond(style.time(incident.startFailedAt ?? incident.from))}`;
+  if (!recurrence && incidents.some((incident) => !isAlike(incident.statements, statements))) {
+    const rows = incidents
+      .filter((incident) => incident !== example)
+      .map(
+        (other) =>
+          `${startText(other)}  ${sentences(headlineOf(other.statements), stoppedWritesText(other.statements))}`,
+      );
+    return asPart('when', listField(t('Similar'), withoutMiddle(rows)));
+  }
+  const texts = incidents.map((incident) => {
     const length = lengthText(incident);
-    return length === undefined ? start : t('{0} ({1})', start, length);
+    return length === undefined ? startText(incident) : t('{0} ({1})', startText(incident), length);
   });
-  const hiddenCount = texts.length - 2 * OCCURRENCES_AT_ENDS;
-  const shown = hiddenCount > 1 ? texts.toSpliced(OCCURRENCES_AT_ENDS, hiddenCount, '…') : texts;
   return [
     {
-      label: recurrence ? t('When') : t('Also at'),
-      text: shown.join(' · '),
-      pages: new Map(listed.map((incident) => [`#${numberOf(incident)}`, pageTargetOf(incident)])),
+      part: 'when',
+      label: t('When'),
+      text: withoutMiddle(texts).join(' · '),
+      pages: new Map(incidents.map((incident) => [`#${numberOf(incident)}`, pageTargetOf(incident)])),
     },
   ];
 }
 
-/** Says when else a problem occurred. Each lost session or connection has a page of its own. */
+const isAlike = (a: readonly Statement[], b: readonly Statement[]): boolean =>
+  headlineOf(a) === headlineOf(b) &&
+  (stoppedWritesText(a) === undefined) === (stoppedWritesText(b) === undefined);
+
+function withoutMiddle(texts: string[]): string[] {
+  const hiddenCount = texts.length - 2 * OCCURRENCES_AT_ENDS;
+  return hiddenCount > 1 ? texts.toSpliced(OCCURRENCES_AT_ENDS, hiddenCount, '…') : texts;
+}
+
+/** Says when a problem occurred, if more than once. Each lost session or connection has a page of its own. */
 export function repeatsField(problem: Problem, { dateTime, time }: OutputStyle): LabelledField[] {
   const { from, to, title, count, occurrenceStarts } = problem;
   const shownFrom = startOf(problem);
@@ -177,8 +189,9 @@ export function repeatsField(problem: Problem, { dateTime, time }: OutputStyle):
   const earlier = count > occurrenceStarts.length ? [textOf(from), '…'] : [];
   return [
     {
-      label: t('Also at'),
-      text: [...earlier, ...others.map(textOf)].join(t(', ')),
+      part: 'when',
+      label: t('When'),
+      text: [...earlier, ...occurrenceStarts.map(textOf)].join(' · '),
       pages: new Map(others.map((at) => [textOf(at).slice(-8), { is: 'problem', began: from, title, at }])),
     },
   ];
@@ -197,25 +210,12 @@ const foldedTrafficField = (incident: Incident, style: OutputStyle): LabelledFie
 export const trafficTexts = (rows: readonly TrafficRow[], style: OutputStyle): string[] =>
   rows.map((row) => `${row.words}  (${locationText(row, style)})`);
 
-/** Says what the traffic data of an incident misses, and which other faults it had. */
-export function asideFields(finding: Finding, statements = finding.statements): LabelledField[] {
-  if (finding.findingType === 'problem') return [];
-  const { alsoSeen, outages, trafficFolded, trafficGap } = finding;
-  const words = sentences(...statements.map(({ text }) => text));
-  const isDescribed = (other: IncidentCause): boolean =>
-    (isStopOrKill(other) && isOnlyProcessEnd(other)) ||
-    words.includes(other.words) ||
-    outages.some((outage) => other.at && isSameLine(other.at, outage.at) && words.includes(outage.how));
-  const others = alsoSeen
-    .filter((cause) => !isDescribed(cause))
-    .map(({ servers, words: description }) =>
-      servers.length === 0 ? description : t('{0}: {1}', serverList(servers), description),
-    );
-  return [
-    ...textField(t('Traffic'), trafficFolded ? undefined : trafficGap?.words),
-    ...textField(t('Also seen'), others.join(t('; '))),
-  ];
-}
+/** Says what the traffic data of an incident misses. */
+export const trafficGapField = (finding: Finding): LabelledField[] =>
+  textField(
+    t('Traffic'),
+    finding.findingType !== 'problem' && !finding.trafficFolded ? finding.trafficGap?.words : '',
+  );
 
 /** A longer line, such as a GC of JDK 8, is not understood at a glance. */
 const MAX_PLAIN_LENGTH = 120;

@@ -6,7 +6,6 @@ import {
   type OutputBlock,
   type Cell,
   type Entry,
-  entryTexts,
   foldOf,
   type LabelledField,
   type LinkedStep,
@@ -103,11 +102,10 @@ function renderEntry(entry: Entry, links: Links | undefined): string {
       ? `<a href="${escapeHtml(links.toPage(target))}">${sentence(title)}</a>`
       : sentence(title);
   const heading = prefix && `<h3><span class="number">${escapeHtml(prefix)}</span> ${headline}</h3>`;
-  const lines = entryTexts(shown).map(sentence).join('<br>\n');
   const fold = foldOf(shown).map((block) => renderBlock(block, links));
   return [
     heading,
-    lines && `<p>${lines}</p>`,
+    shown.headline ? `<p>${sentence(shown.headline)}</p>` : '',
     fields.length > 0 ? renderFields(fields, links) : '',
     ...fold,
   ].join('');

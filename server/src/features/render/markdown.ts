@@ -5,7 +5,6 @@ import {
   type OutputBlock,
   type Cell,
   type Entry,
-  entryTexts,
   type LabelledField,
   foldOf,
   type Page,
@@ -44,7 +43,7 @@ function renderBlock(block: OutputBlock, level: number): string[] {
 
 const renderEntry = (entry: Entry, level: number): string[] => [
   ...(entry.prefix === '' ? [] : [renderHeading(`${entry.prefix} · ${entry.title}`, level)]),
-  ...entryTexts(entry).map(sentence),
+  ...(entry.headline ? [sentence(entry.headline)] : []),
   ...entry.fields.map(renderField),
   ...foldOf(entry).flatMap((fold) => renderBlock(fold, level + 1)),
 ];

@@ -96,12 +96,15 @@ function briefRow(quote: Quote, line: DisplayLine): Quote {
 export const hasOpenCause = (cause: IncidentCause): boolean =>
   isUnknownCause(cause) || cause.certainty === 'possible';
 
-/** Quotes the action that came just before a finding, or else an unusual line. */
-export function beforeQuotes(finding: Finding, style: OutputStyle): Quote[] {
-  const { precededBy = [] } = finding;
-  const actions = precededBy.flatMap(({ words, lines: [line] }) =>
+/** Quotes the actions that came just before a finding. */
+export const actionQuotes = ({ precededBy = [] }: Finding, style: OutputStyle): Quote[] =>
+  precededBy.flatMap(({ words, lines: [line] }) =>
     line ? { location: locationText(line, style), note: words, text: '' } : [],
   );
+
+/** Quotes the action that came just before a finding, or else an unusual line. */
+export function beforeQuotes(finding: Finding, style: OutputStyle): Quote[] {
+  const actions = actionQuotes(finding, style);
   if (actions.length > 0) return actions;
   const from = startOf(finding);
   // Without a cause, each unusual line may be the only clue.
@@ -139,7 +142,10 @@ export function commonActionQuotes(incidents: readonly Incident[], style: Output
       return [
         {
           location: locationText(line, style),
-          note: t('Just before {0} of {1}', same.length, incidents.length),
+          note:
+            same.length === incidents.length
+              ? t('Before each of them')
+              : t('Before {0} of the {1}', same.length, incidents.length),
           text,
         },
       ];

@@ -3,7 +3,6 @@ import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { padToWidth, textWidth } from '../../protocol/textWidth.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { paragraph } from '../findings/sentences.ts';
 import {
   type OutputBlock,
   type Cell,
@@ -72,19 +71,9 @@ function linesOf(block: OutputBlock): string[] {
   return lines.map((line) => `  ${line}`);
 }
 
-function entryLines({ prefix, title, headline, text, fields, verdict }: Entry): string[] {
+function entryLines({ prefix, title, headline, fields }: Entry): string[] {
   const indent = prefix === '' ? '  ' : '    ';
-  if (!verdict)
-    return [
-      ...wrap(`${prefix}  `, paragraph([headline, text]) || title, indent),
-      ...fieldLines(fields, indent),
-    ];
-  const [first = '', ...rest] = verdict.statements;
-  return [
-    ...wrap(`${prefix}  `, first, `${indent}  `),
-    ...rest.flatMap((statement) => wrap(indent, statement, `${indent}  `)),
-    ...fieldLines(text ? [{ label: t('Details'), text }, ...fields] : fields, indent),
-  ];
+  return [...wrap(`${prefix}  `, headline || title, indent), ...fieldLines(fields, indent)];
 }
 
 function fieldLines(fields: readonly LabelledField[], indent: string): string[] {

@@ -1,27 +1,28 @@
-// The entries of Correlate and of a session. They answer a question about one moment, and so begin with the verdict.
+// The entries of Correlate and of a session. They have the parts of a finding's block, with the whole story.
 import { t } from '#translate';
-import { sentences } from '../../advice/step.ts';
 import type { Finding } from '../../protocol/incidents.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
-import { type Statement, textsIn } from '../../protocol/statements.ts';
-import type { Entry, LabelledField, OutputBlock } from './blocks.ts';
-import { asideFields, detailsText, repeatsField } from './findingBlock.ts';
-import { adviceField, adviceFields, type OutputStyle, textField } from './incidentBlocks.ts';
-import { quoteField, wholeStory } from './storyFields.ts';
+import type { Entry, OutputBlock } from './blocks.ts';
+import { repeatsField, trafficGapField } from './findingBlock.ts';
+import { adviceField, adviceFields, type OutputStyle } from './incidentBlocks.ts';
+import { alsoField, headlineOf, impactField, undescribedFaults, whyField } from './statementFields.ts';
+import { actionQuotes, quoteField, wholeStory } from './storyFields.ts';
 
-/** Lays out a finding: its verdict, details, impact, whole story and advice. */
+/** Lays out the finding at a line. */
 export function verdictEntry(finding: Finding, style: OutputStyle, hasAdvice = true): Entry {
-  const { title, statements, verdict } = finding;
+  const { title, statements } = finding;
   return {
     prefix: '',
     title,
-    text: detailsText(statements),
-    ...(verdict ? { verdict } : { headline: sentences(...textsIn(statements, 'headline')) }),
+    headline: headlineOf(statements),
     fields: [
-      ...impactField(statements),
+      ...whyField(statements),
+      ...alsoField(statements, style, undescribedFaults(finding)),
       ...(finding.findingType === 'problem' ? repeatsField(finding, style) : []),
+      ...impactField(statements, finding.findingType !== 'problem' && finding.open),
+      ...quoteField(t('Before'), actionQuotes(finding, style)),
       ...quoteField(t('Evidence'), wholeStory(finding, style)),
-      ...asideFields(finding),
+      ...trafficGapField(finding),
       ...(hasAdvice ? adviceFields(finding) : []),
     ],
   };
@@ -42,9 +43,9 @@ export const disruptionBlocks = (
       entry: {
         prefix: `${earlier + index + 1}. ${style.dateTime(from)}`,
         title,
-        text: detailsText(statements),
-        headline: sentences(...textsIn(statements, 'headline')),
+        headline: headlineOf(statements),
         fields: [
+          ...whyField(statements),
           ...impactField(statements),
           ...quoteField(t('Evidence'), wholeStory(disruption, style)),
           ...(disruptions[index - 1]?.cause.fix === cause.fix ? [] : adviceField(cause)),
@@ -52,6 +53,3 @@ export const disruptionBlocks = (
       },
     };
   });
-
-const impactField = (statements: readonly Statement[]): LabelledField[] =>
-  textField(t('Impact'), sentences(...textsIn(statements, 'impact')));

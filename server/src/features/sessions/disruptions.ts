@@ -10,8 +10,9 @@ import { negotiatedTimeout, type SessionRecords } from '../../facts/sessions/fin
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import { describeDisruption, isOnsetLogged } from '../../incidents/disruptionTexts.ts';
 import { type ClusterIncidents, findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
-import { asStatements, describedBy, withHeadline } from '../../incidents/statements.ts';
+import { asBrief, asStatements, describedBy, withHeadline } from '../../incidents/statements.ts';
 import type { SessionAnswer, SessionDisruption, SessionInLogs } from '../../protocol/session.ts';
+import type { Statement } from '../../protocol/statements.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
@@ -165,7 +166,7 @@ function clientAndTimeout(records: SessionRecords): Pick<SessionAnswer, 'client'
 export async function toProtocolDisruption(
   disruption: DiagnosedDisruption,
   cluster: Cluster,
-  asFinding?: { readonly extent?: (isNamed: boolean) => string | undefined },
+  asFinding?: { readonly extent?: (isNamed: boolean) => Statement[] },
 ): Promise<SessionDisruption> {
   const { from, to, outcome, cause, client, timeoutMs = USUAL_SESSION_TIMEOUT_MS } = disruption;
   const { id, kind, certainty, text, label, plainLabel = label, servers, knownBug, since = from } = cause;
@@ -179,7 +180,10 @@ export async function toProtocolDisruption(
     evidence,
   } = await describeDisruption(disruption, cluster);
   const isNamed = headline !== undefined && isWorthNaming(client, cluster);
-  const opening = withHeadline([asFinding && isNamed ? headline : outcomeText, asFinding?.extent?.(isNamed)]);
+  const opening = [
+    ...withHeadline([asFinding && isNamed ? headline : outcomeText]),
+    ...asBrief(asFinding?.extent?.(isNamed) ?? []),
+  ];
   // In a correlation, the rows have the id.
   const lostId = isNamed && asFinding?.extent && outcome === 'expired' ? disruption.id : undefined;
   const impact = presentSentences([
@@ -205,7 +209,7 @@ export async function toProtocolDisruption(
       words: text,
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),
       ...(decidingLine && { at: lineLocationOf(decidingLine) }),
-      ...(await advise(fix, servers, cluster, { certainty })),
+      ...(await advise(fix, servers, cluster, { certainty, from })),
       ...(knownBug && { knownBug }),
     },
     ...titleFrom(plainLabel, client?.name, label),

@@ -17,8 +17,10 @@ import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import {
   asBrief,
   asContext,
+  asRedundant,
   asStatements,
   describedBy,
+  withFirstBrief,
   withHeadline,
   withRoleChanged,
 } from '../../incidents/statements.ts';
@@ -26,6 +28,7 @@ import { formatClientList, witnessSentences } from '../../incidents/witnessTexts
 import { listsBy } from '../../log/listsBy.ts';
 import type { IncidentsParams, Problem } from '../../protocol/incidents.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
+import type { Statement } from '../../protocol/statements.ts';
 import { type Title, titleFrom, titleIn } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -246,8 +249,8 @@ async function describeLast(
     ? witnessSentences(witnesses)
     : [];
   if (!isShared(occasion)) {
-    const extent = (isNamed: boolean): string | undefined =>
-      countSentence(last, occasions, { isTruncated, isNamed }, cluster);
+    const extent = (isNamed: boolean): Statement[] =>
+      extentStatements(last, occasions, { isTruncated, isNamed }, cluster);
     const own = await toProtocolDisruption(last, cluster, { extent });
     const [first, ...others] = seen;
     const firstSeen = asStatements('detail', first);
@@ -263,6 +266,7 @@ async function describeLast(
     last,
     occasion,
     cluster,
+    true,
   );
   const namesOf = (all: readonly Disruption[]): string =>
     formatClientList(all.flatMap(({ client }) => client ?? []));
@@ -271,13 +275,14 @@ async function describeLast(
   const lost = occasion.every(({ client }) => expired.some((other) => other.client === client))
     ? t('{0} lost their sessions.', namesOf(occasion))
     : t('{0} lost their connections.', namesOf(occasion));
-  const opening = seen.length > 0 ? seen : [lost];
-  const extent = asStatements(
-    'detail',
-    occasions.length > 1 &&
-      t('Clients lost their connections together {0} times, and this was the last.', occasions.length),
-    namesOf(occasions.flat()) !== namesOf(occasion) && t('This concerns {0}.', namesOf(occasions.flat())),
-  );
+  // The clients of the last time need not be those of the others.
+  const hasOthers = namesOf(occasions.flat()) !== namesOf(occasion);
+  const together = t('Clients lost their connections together {0} times.', occasions.length);
+  const opening = seen.length > 0 ? seen : [hasOthers ? together : lost];
+  const extent = [
+    ...(opening.includes(together) ? [] : repeatStatements(occasions, together)),
+    ...asStatements('impact', hasOthers && t('This concerns {0}.', namesOf(occasions.flat()))),
+  ];
   const causes = [
     ...listsBy(
       occasion.filter(({ cause }) => !cause.isSymptom),
@@ -288,15 +293,12 @@ async function describeLast(
     return members[0]?.cause.guess ? t('Observed: {0}.', label) : t('Cause: {0}.', label);
   });
   const hasCauses = causes.length > 0 && seen.length === 0;
-  const ofLast = withRoleChanged(shared.statements, 'headline', 'detail').map(({ role, text }) => ({
-    role,
-    text,
-  }));
+  const ofLast = withRoleChanged(shared.statements, 'headline', 'detail').map(
+    ({ isBrief: _, ...statement }) => statement,
+  );
   const all = [...withHeadline(opening, 0), ...ofLast, ...extent];
-  const briefCount = hasCauses ? 1 : MAX_BRIEF;
   const statements = [
-    ...asBrief(all.slice(0, briefCount)),
-    ...all.slice(briefCount),
+    ...withFirstBrief(all, hasCauses ? 1 : MAX_BRIEF),
     ...(hasCauses ? asBrief(asContext(asStatements('detail', ...causes))) : []),
   ];
   return { ...shared, ...describedBy(statements) };
@@ -344,31 +346,42 @@ const withExpiry = ({ title, label, fullLabel = label, subject }: Title): Title 
   titleParts: { subject, rest: t('{0} · session expired', fullLabel) },
 });
 
+/** Says how often it happened, if more than once. A block lists the times instead, unless they are too many. */
+function repeatStatements({ length }: readonly Occasion[], text: string): Statement[] {
+  const statements = asStatements('impact', length > 1 && text);
+  return length > MAX_LISTED_STARTS ? statements : asRedundant(statements);
+}
+
 /** Says how often it happened, and to whom unless the headline `isNamed` after the client. */
-function countSentence(
+function extentStatements(
   { client, id, outcome }: Disruption,
   occasions: readonly Occasion[],
   { isTruncated, isNamed }: { readonly isTruncated: boolean; readonly isNamed: boolean },
   cluster: Cluster,
-): string | undefined {
+): Statement[] {
   const count = occasions.length;
   const name = client && !isUnnamedClient(client) ? client.name : capitalised(t('the client'));
   if (outcome !== 'expired') {
     // The verdict adds a name that the headline lacks.
-    const which = isNamed || isWorthNaming(client, cluster) ? undefined : whichClientText(client, cluster);
-    if (count === 1) return which;
-    if (alikeOccasions(occasions).length > 1)
-      return which
-        ? t('This was the last of {1} similar failures of {0}.', name, count)
-        : t('This was the last of {0} similar failures.', count);
-    return which ? t('This happened {1} times to {0}.', name, count) : t('This happened {0} times.', count);
+    const isAnonymous = !isNamed && !isWorthNaming(client, cluster);
+    // The headline is that of the last, and need not be true of the others.
+    const repeats =
+      alikeOccasions(occasions).length > 1
+        ? asStatements('impact', t('This was the last of {0} similar failures.', count))
+        : repeatStatements(occasions, t('This happened {0} times.', count));
+    return [...repeats, ...asStatements('impact', isAnonymous && whichClientText(client, cluster))];
   }
-  if (count === 1 && isNamed) return undefined;
-  if (count === 1)
-    return id === undefined
-      ? t('{0} lost its session.', name)
-      : t('{0} lost session {1}.', name, formatSessionId(id));
-  return isTruncated
-    ? t('{0} lost at least {1} sessions for this reason, and this was the last.', name, count)
-    : t('{0} lost {1} sessions for this reason, and this was the last.', name, count);
+  if (count === 1) {
+    const lost =
+      id === undefined
+        ? t('{0} lost its session.', name)
+        : t('{0} lost session {1}.', name, formatSessionId(id));
+    return asStatements('impact', !isNamed && lost);
+  }
+  return asStatements(
+    'impact',
+    isTruncated
+      ? t('{0} lost at least {1} sessions for this reason, and this was the last.', name, count)
+      : t('{0} lost {1} sessions for this reason, and this was the last.', name, count),
+  );
 }

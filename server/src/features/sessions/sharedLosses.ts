@@ -6,7 +6,7 @@ import { type Disruption, lossEvidence } from '../../facts/sessions/disruption.t
 import { FAILURES } from '../../facts/sessions/episodes.ts';
 import { areTogether, canWitness, type Loss, lossOf } from '../../facts/sessions/witnesses.ts';
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
-import { asStatements, describedBy } from '../../incidents/statements.ts';
+import { asRedundant, asStatements, describedBy } from '../../incidents/statements.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
@@ -102,7 +102,7 @@ export function splitByAddress(occasions: Occasion[]): Occasion[][] {
 export const isShared = ([main, ...others]: Occasion): boolean =>
   others.some(({ client }) => client !== main.client);
 
-/** Adds to the description of one client's disruption the other clients that had it too. */
+/** Adds to the description of one client's disruption the other clients that had it too. `namesAll` if its headline will. */
 export async function withOtherClients<
   Described extends Pick<SessionDisruption, 'title' | 'statements' | 'lines'>,
 >(
@@ -110,6 +110,7 @@ export async function withOtherClients<
   { client, cause }: DiagnosedDisruption,
   occasion: readonly DiagnosedDisruption[],
   cluster: Cluster,
+  namesAll = false,
 ): Promise<Described> {
   const others = [...listsBy(occasion, (member) => member.client)].flatMap(([other, members]) =>
     other === client ? [] : members.slice(0, 1),
@@ -121,17 +122,19 @@ export async function withOtherClients<
   const expired = others.filter(({ outcome }) => outcome === 'expired');
   const disconnected = others.filter(({ outcome }) => outcome !== 'expired');
   const lines = await readEvidence(others.slice(0, MAX_QUOTED).map(lossEvidence), cluster, {});
+  const losses = asStatements(
+    'impact',
+    expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
+    disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
+  );
+  const isAlike = new Set(occasion.map(({ outcome }) => outcome === 'expired')).size === 1;
   return {
     ...described,
     ...titleFrom(cause.plainLabel ?? cause.label, namesOf(occasion), cause.label),
     ...describedBy([
       ...described.statements,
-      ...asStatements(
-        'detail',
-        expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
-        disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
-        isSame && t('The cause was the same.'),
-      ),
+      ...(namesAll && isAlike ? asRedundant(losses) : losses),
+      ...asStatements('detail', isSame && t('The other clients had the same cause.')),
     ]),
     lines: [...described.lines, ...lines],
   };

@@ -2,13 +2,14 @@
 import { t } from '#translate';
 import { presentSentences } from '../../advice/step.ts';
 import type { ExplainedSpan } from '../../diagnosis/diagnoseExcerpts.ts';
-import { categoryOf, isApplicationPause, isClientPause } from '../../diagnosis/traits.ts';
+import { categoryOf, isApplicationPause, isClientPause, isSlowFsync } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { asEvidence, type Evidence, readEvidence } from '../../facts/evidence.ts';
 import { capitalised } from '../../facts/names.ts';
 import { clientsOf, isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
 import { clientEvidence, type Disruption, expiryOf } from '../../facts/sessions/disruption.ts';
 import { reactionsTo } from '../../facts/sessions/reactions.ts';
+import { wasHeldUpByFsync } from '../../facts/sessions/serverStalls.ts';
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import { asStatements, describedBy } from '../../incidents/statements.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
@@ -34,7 +35,12 @@ export function explains(other: ReportedCause, disruption: DiagnosedDisruption, 
   );
   if (isOfOtherClient) return false;
   const isSameCategory = categoryOf(other) === categoryOf(disruption.cause) && !isUnknownCause(other);
-  return isSameCategory || isSamePause(other, disruption);
+  const { isSymptom, certainty } = disruption.cause;
+  const isHeldUp =
+    (isSymptom === true || certainty === 'possible') &&
+    isSlowFsync(other) &&
+    wasHeldUpByFsync(disruption, other.servers);
+  return isSameCategory || isSamePause(other, disruption) || isHeldUp;
 }
 
 /** Whether a lost connection adds nothing to a pause that the application reports itself. */

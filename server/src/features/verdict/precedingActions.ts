@@ -4,27 +4,32 @@ import type { SuddenFault } from '../../diagnosis/onsets.ts';
 import { type Action, SAME_ACTION_MS, SLACK_MS } from '../../facts/actions/action.ts';
 import { type Edit, editBeforeStart } from '../../facts/actions/firstStart.ts';
 import type { HostActions } from '../../facts/actions/hostActions.ts';
-import { actionJustBefore, type Onset } from '../../facts/actions/justBefore.ts';
+import { actionJustBefore, actionsAt, linksDownAt, type Onset } from '../../facts/actions/justBefore.ts';
+import { KERNEL } from '../../facts/actions/linkCommands.ts';
 import { formatNameList, serverName } from '../../facts/names.ts';
-import { stopsZooKeeper } from '../../log/commands.ts';
 import { readAction } from '../../log/hostActivity.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import type { IncidentLine, PrecedingAction, ServerName } from '../../protocol/incidents.ts';
+import type { IncidentLine, PrecedingAction, ServerName, Step } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import type { Masker } from '../text/masker.ts';
 import type { Fault } from './faults.ts';
+import { checkOf, type Fit, fitOf } from './fittingActions.ts';
 
-/** An action with the step that checks it. */
+/** An action, and the step that checks it if it fits the fault. */
 export interface NamedAction {
   readonly action: PrecedingAction;
-  readonly check: string;
+  readonly check: Step | undefined;
   /** Set if the command itself says that it stops ZooKeeper, so that nobody has to look for another. */
   readonly isStop?: boolean;
-  /** Set if the command itself cuts the link that failed. This command shows whether it still does. */
-  readonly showCut?: string | undefined;
+}
+
+interface Candidate {
+  readonly action: Action;
+  readonly fault: Extract<Fault, { onset: Onset }>;
+  readonly fit: Fit | undefined;
 }
 
 const MAX_COMMAND_LENGTH = 100;
@@ -37,7 +42,10 @@ const MAX_LEAD_MS = 2 * SECOND_MS;
 /** A job needs time to fill a heap or to saturate a disk. */
 const BUILDS_UP: ReadonlySet<SuddenFault> = new Set(['pause', 'disk']);
 
-/** Finds what came just before some faults. An action that ran on several hosts at once is named once. */
+/**
+ * Finds what came just before some faults. An action that ran on several hosts at once is named once. One that fits
+ * its fault wins over the others. `commandToShowCut` says which commands cut the link that failed.
+ */
 export function nameActions(
   faults: readonly Fault[],
   actions: HostActions,
@@ -46,14 +54,29 @@ export function nameActions(
   commandToShowCut: (command: string) => string | undefined = () => undefined,
 ): NamedAction[] {
   const quote = (action: Action): string =>
-    quoteLog(truncatedToWidth(maskedCommand(action, mask), MAX_COMMAND_LENGTH));
-  const found = faults.flatMap((fault) =>
-    'onset' in fault
-      ? actionJustBefore(fault.onset, actions, troubles, fault.names).map((action) => ({
-          action,
-          fault,
-        }))
-      : [],
+    quoteLog(
+      truncatedToWidth(action.by === KERNEL ? action.what : maskedCommand(action, mask), MAX_COMMAND_LENGTH),
+    );
+  const candidates = faults.flatMap((fault) => {
+    if (!('onset' in fault)) return [];
+    const withFit = (action: Action): Candidate => ({
+      action,
+      fault,
+      fit: fitOf(action, fault.sudden, commandToShowCut),
+    });
+    const fitting = [...linksDownAt(fault.onset, actions), ...actionsAt(fault.onset, actions)]
+      .map(withFit)
+      .find(({ action, fit }) => fit && fit.kind !== 'stop' && !action.isEcho);
+    const unusual = actionJustBefore(fault.onset, actions, troubles, fault.names).map(withFit);
+    return fitting && !unusual.some(({ action }) => action === fitting.action) ? [fitting] : unusual;
+  });
+  const fitted = new Set(candidates.flatMap(({ fault, fit }) => (fit ? fault.onset.hosts[0] : [])));
+  const isRepeat = (candidate: Candidate): boolean =>
+    candidate.action.by === KERNEL &&
+    candidates.find(({ action }) => action.by === KERNEL && action.host === candidate.action.host) !==
+      candidate;
+  const found = candidates.filter((candidate) =>
+    candidate.fit ? !isRepeat(candidate) : !fitted.has(candidate.fault.onset.hosts[0]),
   );
   const groups = listsBy(found, ({ action }) =>
     found.find(
@@ -70,10 +93,9 @@ export function nameActions(
     const what = quote(first.action);
     const where = formatNameList(hosts, MAX_NAMED_HOSTS);
     const { onset, sudden, otherServer } = first.fault;
-    const isStop = sudden === 'stop' && stopsZooKeeper(first.action.what);
-    const showCut = sudden === 'link' ? commandToShowCut(first.action.what) : undefined;
+    const { fit } = first;
     const isDistant = onset.from - latestTimeOf(first.action) > MAX_LEAD_MS && !BUILDS_UP.has(sudden);
-    if (isDistant && !isStop && !showCut) return [];
+    if (isDistant && !fit) return [];
     // A rolling restart runs one command on each host in turn, which takes one check.
     const everywhere = found
       .filter(({ action }) => action.what === first.action.what)
@@ -87,13 +109,8 @@ export function nameActions(
     return [
       {
         action: { form: 'just-before', words, hosts, lines: all.map(lineOfAction) },
-        check: checkText(
-          { isStop, showCut },
-          what,
-          formatNameList([...new Set(everywhere)].sort(), MAX_NAMED_HOSTS),
-        ),
-        isStop,
-        showCut,
+        check: fit && checkOf(fit, what, formatNameList([...new Set(everywhere)].sort(), MAX_NAMED_HOSTS)),
+        isStop: fit?.kind === 'stop',
       },
     ];
   });
@@ -102,26 +119,6 @@ export function nameActions(
     return edit ? nameEdit(edit, fault.otherServer) : [];
   });
   return [...justBefore, ...edits];
-}
-
-function checkText(
-  { isStop, showCut }: Pick<NamedAction, 'isStop' | 'showCut'>,
-  what: string,
-  where: string,
-): string {
-  if (isStop)
-    return t(
-      'Check whether {0} on {1} was planned. Stop a server only while all others are up.',
-      what,
-      where,
-    );
-  if (showCut)
-    return t(
-      'Check whether {0} on {1} is still in effect, and whether it was intended. It can cause this fault.',
-      what,
-      where,
-    );
-  return t('Check whether {0} on {1} is related. Its timing may be a coincidence.', what, where);
 }
 
 /** Masking can make a line unreadable. Its command is then masked alone, behind a prefix that marks it as one. */
@@ -143,6 +140,7 @@ const nameOf = ({ node, myid }: ServerName): string => serverName({ node, myid }
 
 function deedText(action: Action, what: string, where: string): string {
   const { kind } = action;
+  if (action.by === KERNEL) return t('kernel logged {0} on {1}', what, where);
   const by = actorOf(action);
   if (kind === 'start') return t('{0} started {1} on {2}', by, what, where);
   if (kind === 'reload') return t('{0} reloaded {1} on {2}', by, what, where);
@@ -180,6 +178,6 @@ function nameEdit({ action, path, start }: Edit, server: ServerName | undefined)
     : t('{0} This was the first start since.', edited);
   return {
     action: { form: 'first-start', words, hosts: [hostName], lines: [lineOfAction(action)] },
-    check: t('Compare {0} on {1} with its earlier version.', file, hostName),
+    check: { words: t('Compare {0} on {1} with its earlier version.', file, hostName) },
   };
 }

@@ -35,6 +35,7 @@ import { toProtocolIncident } from '../incidents/protocolIncident.ts';
 import { isWorthNaming, withClientName } from '../sessions/clientFailures.ts';
 import { maskerOf } from '../text/masker.ts';
 import { clientIn, type Fault, faultsOf, troublesOf } from './faults.ts';
+import { withChecksFirst } from './fittingActions.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
 import { nameReport } from './precedingReports.ts';
 import { mayHaveFrozenToo } from './signsOfLife.ts';
@@ -243,8 +244,8 @@ function quietText([fault]: readonly Fault[], actions: HostActions): string | un
 }
 
 /**
- * Adds the check of what came before. It follows the steps that rest on evidence, because a harmless command is
- * named too. Only a command that fits the fault comes first. `quiet` replaces the steps that ask what ran. A finding without advice gets none.
+ * Adds the check of what came before, if that fits the fault. `quiet` replaces the steps that ask what ran. A
+ * finding without advice gets none.
  */
 function withChecks(
   cause: IncidentCause,
@@ -266,15 +267,17 @@ function withChecks(
   const kept = all.filter(
     ({ asksWhatRan, linkToUnusual }) => !(asksWhatRan && (isAnswered || linkToUnusual)),
   );
-  const distinct = [...new Map(named.map((action) => [action.check, action])).values()];
-  const fitting = distinct.flatMap(({ check, showCut }) =>
-    showCut ? { words: check, command: showCut } : [],
-  );
-  const checks = distinct.flatMap(({ check, showCut }) => (showCut ? [] : { words: check }));
+  const checks = [...new Map(named.flatMap(({ check }) => (check ? [[check.words, check]] : []))).values()];
   const position =
     Math.max(
       0,
       kept.findLastIndex(({ forNextTime }) => !forNextTime),
     ) + 1;
-  return withSteps([...fitting, ...kept.toSpliced(position, 0, ...checks)]);
+  const last = checks.filter(({ checksAction }) => !checksAction);
+  return withSteps(
+    withChecksFirst(
+      checks.filter(({ checksAction }) => checksAction),
+      kept.toSpliced(position, 0, ...last),
+    ),
+  );
 }

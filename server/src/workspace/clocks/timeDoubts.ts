@@ -4,6 +4,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
+import { isHostLog } from '../origin.ts';
 import type { LogWithClock } from '../rotation/rotationParts.ts';
 import type { Snapshot } from '../snapshot.ts';
 import { MAX_SERVERS } from './clockErrors.ts';
@@ -57,11 +58,21 @@ function doubtedServerLogs({ members, clocks, roster }: Ensemble): DoubtedLog[] 
   });
 }
 
-/** Names the logs that may be at the wrong time, and those whose time zone was chosen to fit. */
-export async function timeNotes(snapshot: Snapshot): Promise<string[]> {
+/** Whether a host's log ends before the servers start, in any time zone. A quiet syslog does. */
+const isQuietHostLog = ({ log, doubt }: DoubtedLog, snapshot: Snapshot): boolean =>
+  doubt.position === 'before' && doubt.fittingZones.length === 0 && isHostLog(log, snapshot);
+
+/**
+ * Names the logs that may be at the wrong time, and those whose time zone was chosen to fit. `isTerse` leaves out
+ * those that cannot change an answer.
+ */
+export async function timeNotes(snapshot: Snapshot, isTerse = false): Promise<string[]> {
   const namesOf = (logs: readonly LogWithClock[]): string =>
     shortList([...new Set(logs.map(({ log }) => snapshot.nameOf(log.uri)))]);
-  const groups = listsBy(await doubtedLogs(snapshot), (doubted) => noteOf(doubted, ''));
+  const groups = listsBy(
+    (await doubtedLogs(snapshot)).filter((doubted) => !(isTerse && isQuietHostLog(doubted, snapshot))),
+    (doubted) => noteOf(doubted, ''),
+  );
   const notes = [...groups.values()].flatMap((logs) => (logs[0] ? noteOf(logs[0], namesOf(logs)) : []));
   const ambiguous = [
     ...(await snapshot.datedLogs()).flatMap((dated) =>

@@ -8,6 +8,7 @@ import {
 } from '../../../facts/sessions/disruption.ts';
 import { serverOfEvent } from '../../../facts/sessions/findDisruptions.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { wasHeldUpByFsync } from '../../../facts/sessions/serverStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
 import { historyOf, outagesIn } from '../../../facts/history/history.ts';
 import { hasRecordIn } from '../../../facts/pauses/logSilences.ts';
@@ -67,8 +68,10 @@ export const clientLink: Rule = {
         : t(
             "Check the network between the client's host and the servers: firewalls, routes, load balancers and the host's own interface.",
           );
+    const didServersAnswer =
+      ((wasServerRunning && !isOutageNear) || isAlone) && !wasHeldUpByFsync(disruption, cluster.servers);
     return {
-      certainty: onOtherServer && ((wasServerRunning && !isOutageNear) || isAlone) ? 'likely' : 'possible',
+      certainty: onOtherServer && didServersAnswer ? 'likely' : 'possible',
       guess: {
         label: t('No answer from the servers'),
         text: t('the servers did not answer'),
