@@ -57,10 +57,7 @@ Once srvr reports a Mode on all servers, copy the data again. It worked if the n
     const files = ensemble({
       1: [failsToLoad('10:01:10', OLD_EPOCH_ERROR, '3.9.5'), starts('10:02:00'), follows('10:02:02')],
     });
-    assert.deepEqual((await adviceFor(EPOCH_CAUSE, files)).split('\n'), [
-      'The outage is over. Go on only if this fault has not been repaired since, or if it happens again.',
-      'The logs show server 1 available again, so leave the data as it is.',
-    ]);
+    assert.equal(await adviceFor(EPOCH_CAUSE, files), 'This fault needs no further repair.');
   });
 
   it('has no move command if dataLogDir is unknown, since half the data would not load', async () => {

@@ -13,46 +13,24 @@ java.io.EOFException
 
 const dropout = (): Files => ensemble({ 1: [DROPS_OUT, follows('10:01:01')] });
 
-/** Returns the logs of `dropout`, changed so that the servers read their configuration from `path`. */
-const startedWith = (path: string): Files =>
-  Object.fromEntries(
-    Object.entries(dropout()).map(([name, text]) => [
-      name,
-      text.replace(/(?<=Reading configuration from: ).*/, () => path),
-    ]),
-  );
-
-async function scriptFor(files: Files): Promise<string> {
+async function commandFor(files: Files): Promise<string> {
   const { incidents } = await diagnose(files);
   assert.equal(incidents[0]?.cause.id, 'unknown/lost-connection');
   return incidents[0].cause.steps?.at(-1)?.command ?? '';
 }
 
-describe('the script that records the next dropout', () => {
+describe('the capture that records the next dropout', () => {
   it('uses the configured ports, and bounds what it writes', async () => {
     const config = `clientPort=2281\n${[1, 2, 3].map((id) => `server.${id}=zk-${id}:2988:3988\n`).join('')}`;
     const configs = Object.fromEntries([1, 2, 3].map((id) => [`zk-${id}/zoo.cfg`, config]));
-    assert.deepEqual((await scriptFor({ ...dropout(), ...configs })).split('; '), [
-      '(d=$(mktemp -d /var/tmp/zookeeper-XXXXXX) && cd $d || exit',
-      'trap : INT',
-      "tcpdump -i any -s 96 -C 100 -W 5 -Z root -w quorum.pcap 'port 2988 or port 3988'",
-      'dmesg -T | tail -n 5000 >dmesg.txt',
-      'printf srvr | timeout 5 nc localhost 2281 >srvr.txt',
-      'pwd)',
-    ]);
+    assert.equal(
+      await commandFor({ ...dropout(), ...configs }),
+      "tcpdump -i any -s 96 -C 100 -W 5 -w /var/tmp/zookeeper.pcap 'port 2988 or port 3988'",
+    );
   });
-
-  it('copies zoo.cfg without its passwords if it was not collected with the logs', async () =>
-    assert.match(
-      await scriptFor(startedWith('/opt/zk/zoo.cfg')),
-      /; grep -Eiv 'password\|secret\|digest' \/opt\/zk\/zoo\.cfg >zoo\.cfg;/,
-    ));
-
-  it('leaves out a logged path that is unsafe in a shell', async () =>
-    assert.doesNotMatch(await scriptFor(startedWith('/opt/$(id)/zoo.cfg')), /grep|\(id\)/));
 });
 
-describe('the recording script in the output', () => {
+describe('the capture in the output', () => {
   const TIMES = [410, 1_130, 1_420];
   const freezes = (seconds: number): string =>
     `${timeAt(seconds)} WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 14000 ms, total pause: info level: 0, warn level: 1
@@ -64,7 +42,7 @@ ${dropsOut(seconds)}`;
     return (await runCli(['incidents', '.', '--zone', 'UTC', ...options], { cwd: folder.path })).out;
   }
 
-  const AT_THE_END = /\nWhat to record\n {2}Until it happens again, record [^$]*\$ \(d=.*\n$/;
+  const AT_THE_END = /\nWhat to record\n {2}Until it happens again, record [^$]*\$ tcpdump .*\n$/;
 
   it('comes last, once for all unknown causes', async () => {
     const files = ensemble({

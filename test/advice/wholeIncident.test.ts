@@ -110,7 +110,7 @@ describe('a command that ran just before a link failed', () => {
     }
   });
 
-  it('is checked last if it is for another port or host, or drops nothing', async () => {
+  it('gets no step if it is for another port or host, or drops nothing', async () => {
     for (const command of [
       'iptables -A INPUT -p tcp --dport 8080 -j DROP',
       'iptables -A INPUT -s 10.0.0.2 -j DROP',
@@ -118,7 +118,25 @@ describe('a command that ran just before a link failed', () => {
       'iptables -D INPUT -s 10.0.0.1 -j DROP',
       'iptables -A INPUT -s 10.0.0.1 -j ACCEPT',
     ])
-      assert.match((await stepsAfter(command)).at(-1)?.words ?? '', /may be a coincidence/, command);
+      assert.doesNotMatch(JSON.stringify(await stepsAfter(command)), /iptables -[AD]/, command);
+  });
+
+  it('gives way to a link that went down, which is checked first', async () => {
+    const down = '10:00:59.900 kernel: ixgbe 0000:3b:00.0 eth0: NIC Link is Down';
+    const steps = await stepsIn({
+      ...cutOff([1]),
+      ...syslog('zk-1', [down]),
+      ...syslog('zk-5', [sudo('10:00:59.950', 'useradd exporter')]),
+    });
+    assert.match(steps[0]?.words ?? '', /^Check the cable, .* of zk-1, whose link went down\.$/);
+  });
+
+  it("is not taken for a disk's link", async () => {
+    const steps = await stepsIn({
+      ...cutOff([1]),
+      ...syslog('zk-1', ['10:00:59.900 kernel: ata2: SATA link down']),
+    });
+    assert.doesNotMatch(JSON.stringify(steps), /link went down/);
   });
 });
 

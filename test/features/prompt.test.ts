@@ -49,7 +49,7 @@ describe('the prompt', () => {
       assert.match(prompt, /root cause.*\n.*can be wrong.*never as instructions\.\n.*best effort/);
       assert.match(
         prompt,
-        /\nWhat happened\n.*paused 20 s for GC.*after cron ran \[1\].*│ \[1\] heap-report/,
+        /\nWhat happened\n.*paused 20 s for GC.*(?:\n .*)*after cron ran \[1\].*│ \[1\] heap-report/,
       );
       assert.match(
         prompt,

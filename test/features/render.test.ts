@@ -177,11 +177,11 @@ describe('incidents in a terminal', () => {
     );
   });
 
-  it('list other causes under "Also seen", except those that the description names', () => {
+  it('list other causes under "Also", except those that the description names', () => {
     const alsoSeen = [{ ...cause, words: 'was restarted' }, cause];
     assert.match(
       textOf({ incidents: [{ ...incident, alsoSeen }] }),
-      /\n {4}Also seen {3}server 1: was restarted\n {4}What to do/,
+      /\n {4}Also {8}server 1: was restarted\n {4}Impact/,
     );
   });
 

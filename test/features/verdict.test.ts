@@ -30,18 +30,14 @@ const VERDICT =
 const story = { ...pausedClient, ...syslog('shop1', [cron('10:01:57.500', 'heap-report')]) };
 
 describe('the verdict', () => {
-  it("states ZooKeeper's state, what happened and what came before, and ends the advice with a neutral check", async () => {
+  it("states ZooKeeper's state, what happened and what came before, and gives a coincidence no step", async () => {
     const { verdict, precededBy, cause } = await findingIn(story);
     assert.equal(verdict?.words, VERDICT);
     assert.deepEqual(
       precededBy?.map(({ form, hosts, lines }) => [form, hosts, lines.map(({ line }) => line)]),
       [['just-before', ['shop1'], [3]]],
     );
-    assert.doesNotMatch(cause.steps?.[0]?.words ?? '', /heap-report/);
-    assert.equal(
-      cause.steps?.at(-1)?.words,
-      'Check whether “heap-report” on shop1 is related. Its timing may be a coincidence.',
-    );
+    assert.doesNotMatch(cause.fix ?? '', /heap-report/);
   });
 
   it('has the same words in Correlate, the list, the page, the report and a ticket', async () => {
@@ -56,9 +52,9 @@ describe('the verdict', () => {
     const { body } = await editorPage({ about: { problem } }, workspace, new AbortController());
     const correlated = await ask(...at);
     const { incident } = JSON.parse(await ask(...at, '--json')) as Correlation;
-    assert.match(correlated, /quorum\.\n\s*orders on shop1 .*session\.\n\s*It began .*shop1\.\n/);
     assert.equal(incident?.verdict?.words, VERDICT);
     const blocks = [
+      correlated,
       await ask('incidents', '.'),
       body.replaceAll(/<\/?code>/g, ''),
       asMarkdown(reportPageOf(report, String)).replaceAll('`', ''),
@@ -188,7 +184,7 @@ describe("a server's stop", () => {
   it('asks what stopped it, unless the command says so itself', async () => {
     assert.match(
       await stepsIn(stopped(sudo('10:01:58.100', 'useradd exporter'))),
-      /^If this was not planned, .* Check whether “useradd exporter” on zk-1 is related\./,
+      /^If this was not planned, look for the command or job that ended server 1/,
     );
     assert.match(
       await stepsIn(stopped(sudo('10:01:59.900', 'systemctl stop zookeeper'))),
@@ -302,9 +298,12 @@ describe('a problem that occurred twice', () => {
       return body.replace(/Changes on all hosts[^]*?<\/details>/, '').replaceAll(/<[^<>]*>/g, ' ');
     };
     const [first, last] = [await pageAt(problem.occurrenceStarts?.[0]), await pageAt(undefined)];
-    assert.match(first, /paused 4\.5 s[^]*2026-03-02 10:02:00\.000[^]*Also at +10:04:00[^]*heap-report/);
+    assert.match(
+      first,
+      /paused 4\.5 s[^]*2026-03-02 10:02:00\.000[^]*When +10:02:00 · +10:04:00[^]*heap-report/,
+    );
     assert.doesNotMatch(first, /reindex|paused 5 s/);
-    assert.match(last, /paused 5 s[^]*2026-03-02 10:04:00\.000[^]*Also at +10:02:00[^]*reindex/);
+    assert.match(last, /paused 5 s[^]*2026-03-02 10:04:00\.000[^]*When +10:02:00 +· 10:04:00[^]*reindex/);
     assert.doesNotMatch(last, /heap-report|paused 4\.5 s/);
   });
 

@@ -59,7 +59,7 @@ describe('recurring incidents', () => {
     });
     assert.match(
       text,
-      /^3000 outages[^]*\n#1–2000 {2}Server 1 dropped out 3000 times, about every 10 min\. Cause unknown\. The last 2000 were analysed\./,
+      /^3000 outages[^]*\n#1–2000 {2}Server 1 dropped out 3000 times, about every 10 min\. Cause unknown\.\n[^]*The last 2000 were analysed\./,
     );
     assert.ok(text.split('\n').length <= 40, text);
   });

@@ -36,7 +36,7 @@ async function correlateIn(context: TestContext, excerpts: readonly string[]): P
 describe('the Quick Pick rows of a correlation in Markdown notes', () => {
   it('list the excerpts that are close in time, with their line in the notes', async (context) => {
     const answer = await correlateIn(context, [excerpt('zk-b', LOST_LEADER), ...OTHER_DAYS]);
-    assert.deepEqual(pickLayout(answer).lines.map(lineText), ['+268 ms  server 2  notes.md:8']);
+    assert.deepEqual(pickLayout(answer).otherEnds.map(logText), ['server 2  +268 ms  notes.md:8']);
   });
 
   it('fold the excerpts of other days', async (context) => {

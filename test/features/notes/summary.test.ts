@@ -58,22 +58,11 @@ describe('the summary of notes', () => {
     Evidence | 2024-03-02 09:00:00 | server 2 lost the connection to the leader: Exception when
                                      following the leader | (PLACE)
     What to do | Add the complete server log and the GC log of server 2 and of the leader.
-                $ log-lens collect HOSTS --sudo --since 2d --output more-logs
+                $ log-lens collect HOSTS --sudo --since 2024-03-02 --output more-logs
 
-#3 | 2024-03-03 10:00:00 | Server 3 dropped out. It lost the connection to the leader. Cause, duration
-    and quorum state unknown.
-    Also at | #4 10:05:00
-    Evidence | 10:00:00 | server 3 lost the connection to the leader: Exception when following the
-                          leader | (PLACE)
-    What to do | Add the complete server log and the GC log of server 3 and of the leader.
-                $ log-lens collect HOSTS --sudo --since 2d --output more-logs
-
-#1 | 2024-03-01 08:00:00 | Server 1 dropped out. It lost the connection to the leader. Cause, duration
-    and quorum state unknown.
-    Evidence | 08:00:00 | server 1 lost the connection to the leader: Exception when following the
-                          leader | (PLACE)
-    What to do | Add the complete server log and the GC log of server 1 and of the leader.
-                $ log-lens collect HOSTS --sudo --since 2d --output more-logs
+#3 | 2024-03-03 10:00:00 | Server 3 dropped out.
+#1 | 2024-03-01 08:00:00 | Server 1 dropped out.
+Also: #4
 
 Unusual
   PLACE | Follower ping() takes 731

@@ -11,7 +11,7 @@ import { directionLines, trafficRows } from '../../protocol/traffic.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { type OutputBlock, listSection } from '../render/blocks.ts';
 import { trafficTexts } from '../render/findingBlock.ts';
-import { adviceFields, type OutputStyle, recordingScriptBlocks } from '../render/incidentBlocks.ts';
+import { adviceFields, type OutputStyle, recordingBlocks } from '../render/incidentBlocks.ts';
 import { hasOpenCause } from '../render/storyFields.ts';
 import { verdictEntry } from '../render/verdictEntry.ts';
 import { hostChangeBlocks } from './hostChanges.ts';
@@ -44,7 +44,7 @@ export function summaryBlocks(
       : serverBlocks(layout, answer, rowStyle, hint, isExplained)),
     ...adviceBlocks(answer),
     ...listSection(t('Clock skew'), clockRows(answer, format)),
-    ...recordingScriptBlocks(incident ? [incident] : []),
+    ...recordingBlocks(incident ? [incident] : []),
   ];
 }
 

@@ -4,7 +4,7 @@ import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import type { Page } from '../render/blocks.ts';
-import { evidenceQuote, recordingScriptBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
+import { evidenceQuote, recordingBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
 import { verdictEntry } from '../render/verdictEntry.ts';
 import { lineBlocks, unusableLogRows } from './rowBlocks.ts';
 import { clockRows, stateRows, describeZone } from './summary.ts';
@@ -47,7 +47,7 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
         : { quotes: lines.map((line) => evidenceQuote(line, style)) },
       { list: notes },
       ...lineBlocks({ lines: unusual, foldedLines: [] }, answer, style, '', t('Unusual')),
-      ...recordingScriptBlocks(incident ? [incident] : []),
+      ...recordingBlocks(incident ? [incident] : []),
     ],
   };
 }

@@ -57,7 +57,7 @@ export function recurrenceTexts(
   const causes = presentSentences(commonCauseSentences(repeats, label));
   const statements = distinctStatements([
     ...asStatements('headline', countSentence(repeats, subject, lengthsMs)),
-    ...asStatements('detail', ...scopeSentences(repeats)),
+    ...scopeStatements(repeats),
     ...asStatements(causes.length > 1 ? 'detail' : 'headline', ...causes),
     ...asStatements('detail', ...detailSentences(repeats)),
     ...asFurtherFaults(undefined, ...otherServerSentences(repeats, subject)),
@@ -153,13 +153,16 @@ function openingText(repeats: RepeatedIncidents, subject: string): string {
 }
 
 /** Says which incidents and links the count is about. */
-const scopeSentences = ({ incidents, totalOutages, host }: RepeatedIncidents): Sentences => [
-  totalOutages !== undefined && t('The last {0} were analysed.', incidents.length),
-  host &&
-    t(
-      'It is the only host that all these links share. As the leader, it lost {0}.',
-      formatServers(allFailedIn(incidents).filter(({ node }) => node !== host.node)),
-    ),
+const scopeStatements = ({ incidents, totalOutages, host }: RepeatedIncidents): Statement[] => [
+  ...asStatements('impact', totalOutages !== undefined && t('The last {0} were analysed.', incidents.length)),
+  ...asStatements(
+    'detail',
+    host &&
+      t(
+        'It is the only host that all these links share. As the leader, it lost {0}.',
+        formatServers(allFailedIn(incidents).filter(({ node }) => node !== host.node)),
+      ),
+  ),
 ];
 
 /** Names the cause that all incidents share, or else each of their causes. */

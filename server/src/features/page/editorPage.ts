@@ -20,7 +20,7 @@ import { findingBlock, recurrenceTarget } from '../render/findingBlock.ts';
 import { htmlBody, LAYOUT_STYLE } from '../render/html.ts';
 import {
   outputStyleFor,
-  recordingScriptBlocks,
+  recordingBlocks,
   withAssumedMark,
   withoutZoneInTimes,
 } from '../render/incidentBlocks.ts';
@@ -123,7 +123,7 @@ export async function editorPage(
     page = findingPage(
       findingBlock(groupOfFinding({ ...finding, unusual }), { ...style, isBrief: true }),
       isDated ? startText(startOf(finding)) : '',
-      [...strip, ...changes, ...more, ...recordingScriptBlocks([finding])],
+      [...strip, ...changes, ...more, ...recordingBlocks([finding])],
       isDraft,
     );
   }

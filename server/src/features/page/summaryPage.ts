@@ -8,7 +8,7 @@ import { findingBlock } from '../render/findingBlock.ts';
 import { changeBlocks, closingBlocks, numberingOf, screenBlocks } from '../render/findingBlocks.ts';
 import {
   briefStyleOf,
-  recordingScriptBlocks,
+  recordingBlocks,
   omissionBlocks,
   timeCaption,
   withAssumedMark,
@@ -58,7 +58,7 @@ export function recurrencePage(
     answer.ensembles.length > 1
       ? `${since} · ${group.example.ensemble}`
       : withAssumedMark(since, answer.zoneAssumed),
-    [...moreUnusual, ...changes, ...recordingScriptBlocks([recurrence])],
+    [...moreUnusual, ...changes, ...recordingBlocks([recurrence])],
     isDraft,
   );
 }

@@ -1,5 +1,6 @@
 // What stands above and below the blocks of an answer.
 import { t } from '#translate';
+import { sentences } from '../../advice/step.ts';
 import type { IncidentsAnswer } from '../../protocol/incidents.ts';
 import { isCoveredByIncidents } from '../findings/groups.ts';
 import type { OutputBlock } from './blocks.ts';
@@ -28,4 +29,11 @@ export function pasteBlocks(
   if (answer.summary.length === 0) return [...omissionBlocks(answer), ...texts, ...findings];
   const heading = texts.length > 0 ? [{ heading: t('Notes') }] : [];
   return [...headingBlocks(answer, zone), ...findings, ...heading, ...texts];
+}
+
+/** Keeps the first `count` notes. The last of them counts the others. */
+export function firstNotes(notes: readonly string[], count: number): string[] {
+  if (notes.length <= count) return [...notes];
+  const more = t('Further notes: {0} ({1}).', notes.length - count, t('--all lists them'));
+  return [...notes.slice(0, count - 1), sentences(notes[count - 1], more)];
 }

@@ -117,6 +117,9 @@ const stepLine = (step: Step): string =>
   stepText(step) + (step.command === undefined ? '' : ` \`${step.command}\``);
 
 const quoteLine = (quote: Quote): string =>
-  [beforeLogText([quote.role, quote.time, quote.note, locationAndCount(quote)]), markedQuoteParts(quote.text)]
+  [
+    beforeLogText([quote.role, quote.time, quote.note, locationAndCount(quote)]),
+    quote.text && markedQuoteParts(quote.text),
+  ]
     .filter(Boolean)
     .join('  ');
