@@ -47,7 +47,10 @@ describe('the block of a network fault', () => {
     inCase('five-hosts/leader-nic', async (folder) => {
       const { out, lineCount } = await onScreen(folder);
       assert.ok(lineCount <= MAX_LINES_OF_ONE_FINDING, out);
-      assert.match(out, /^#1 {2}13:03:40 {2}Server 12 \(leader\) was cut off.*\n +Impact +Servers 3, 5/m);
+      assert.match(
+        out,
+        /^#1 {2}13:03:40 {2}Server 12 \(leader\) was cut off.*\n +Impact +Server 12 is still/m,
+      );
       assert.match(out, /Evidence +13:03:41 {2}server 12 → server 11: lost[^]*What to do +1\. Ping/);
       const all = await piped(folder, '--all');
       for (const cut of [/Started metad/, /win 62 retransmission/, /became the leader/, /kazoo/]) {
@@ -58,7 +61,7 @@ describe('the block of a network fault', () => {
 
   it("keeps the kernel's line about the link", () =>
     inCase('five-hosts/leader-flap', async (folder) =>
-      assert.match(await piped(folder), /Before +13:30:23 {2}kernel: .*NIC Link is Down {2}\(hci-33-23/),
+      assert.match(await piped(folder), /Before +kernel logged .*NIC Link is Down.* {2}\(hci-33-23/),
     ));
 
   it('gives an action of seconds ago its distance, and no step', () =>
@@ -82,7 +85,7 @@ describe('the block of a network fault', () => {
     inCase('five-hosts/cron-firewall', async (folder) =>
       assert.match(
         await piped(folder),
-        /^#1–3 {2}Server 11 dropped out 3 times[^]*Before +Just before 3 of 3: .*fw-sync[^]*1\. Check the firewall/m,
+        /^#1–3 {2}Server 11 dropped out 3 times[^]*Before +Each time: .*fw-sync[^]*1\. Check what .*fw-sync[^]*2\. Check the firewall/m,
       ),
     ));
 });

@@ -11,7 +11,7 @@ const FROM_CONTAINER =
 const HEAD_BYTES = 64 << 10;
 /** Matches the commands that are typed on a Docker host or beside a cluster, and look into containers. */
 const FOR_CONTAINERS =
-  /^(?:for [^;]{1,300}; do echo \S{1,20}; )?(?:(?:docker|kubectl|helm) |copy=.{1,300} docker cp )|^log-lens (?!collect HOSTS)/;
+  /^(?:for [^;]{1,300}; do echo \S{1,20}; )?(?:(?:docker|kubectl|helm) |copy=.{1,300} docker cp )|^log-lens (?!collect .{1,300} --sudo)/;
 
 async function comesFromContainers(folder: string): Promise<boolean> {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {

@@ -57,10 +57,11 @@ function withCollectCommand(
   return steps.map((step) => (step === first ? { ...step, command } : step));
 }
 
-/** Lists the hosts of some servers. It is a placeholder unless each has an address of its own. */
+/** Lists the hosts of some servers. It is a placeholder unless they are the whole ensemble, each at its own address. */
 function hostsArg(servers: readonly Server[], cluster: Cluster): string {
   const hosts = new Set(servers.flatMap((server) => hostOf(server, cluster) ?? []));
-  const isKnown = hosts.size > 0 && hosts.size === servers.length && ![...hosts].some(isLoopback);
+  const isWhole = !cluster.coverage.isSparse && servers.length > 1 && servers.length >= cluster.size;
+  const isKnown = isWhole && hosts.size === servers.length && ![...hosts].some(isLoopback);
   return isKnown ? [...hosts].join(' ') : 'HOSTS';
 }
 

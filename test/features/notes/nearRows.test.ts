@@ -6,7 +6,7 @@ import type { Correlation } from '../../../server/src/protocol/correlation.ts';
 import { layOutCorrelation } from '../../../server/src/protocol/correlationLayout.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { connectClient } from '../../support/lspClient.ts';
-import { lineText, logText } from '../../support/pickRows.ts';
+import { logText } from '../../support/pickRows.ts';
 import { GOODBYE, LOST_LEADER, positionOf } from './notes.ts';
 
 const FENCE = '```';

@@ -6,6 +6,7 @@ import { sentences } from '../../advice/step.ts';
 import { isUnexplainedFreeze, lacksRootCause, mayBePlanned } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { outagesOf } from '../../facts/outages/outages.ts';
+import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { countTables } from '../../facts/routine/tables.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
@@ -259,8 +260,15 @@ async function followFindings(
   if (check)
     return withSteps(cause, [{ ...check, words: sentences(condition?.words, check.words) }, ...immediate]);
   if (!subject) return withRecordingStep(withSteps(cause, remaining), occurrences, cluster);
-  // The steps for a measured fault rest on evidence. A coincidence gets none.
-  if (isNetworkFault(cause) && cause.certainty === 'proven') return withSteps(cause, immediate);
+  // The steps for a measured fault rest on evidence. Only an action before every repeat is more than a coincidence.
+  if (isNetworkFault(cause) && cause.certainty === 'proven') {
+    const actions = occurrences.map(({ precededBy: [action] = [] }) =>
+      shortMessage(action?.lines[0]?.text ?? ''),
+    );
+    const words =
+      only([...new Set(actions)]) && t('Check what {0} does. It ran before each of them.', subject);
+    return withSteps(cause, words ? [{ words }, ...immediate] : immediate);
+  }
   const words = t(
     '{0} came shortly before, so start there. Find what triggers it, and see whether the incidents stop without it.',
     subject,

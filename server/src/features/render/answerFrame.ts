@@ -7,15 +7,24 @@ import type { OutputBlock } from './blocks.ts';
 import { commonDay } from './countTable.ts';
 import { answerHeading, countTexts, omissionBlocks, outputStyleFor } from './incidentBlocks.ts';
 
-/** Counts the findings that are shown, names their day and time zone, and says what was not analysed. */
-export function headingBlocks(answer: IncidentsAnswer, zone: string, isBrief = true): OutputBlock[] {
+/** Counts the findings that are shown, names their day and time zone, and says what was not analysed. With `isTerse`, that takes one line beside a finding. */
+export function headingBlocks(
+  answer: IncidentsAnswer,
+  zone: string,
+  isBrief = true,
+  isTerse = false,
+): OutputBlock[] {
   const { incidents } = answer;
   const problems = answer.problems.filter((problem) => !isBrief || !isCoveredByIncidents(problem, incidents));
   const shown = { ...answer, problems };
   const hasNoTime = incidents.length === 0 && problems.length > 0 && problems.every(({ undated }) => undated);
   const day = commonDay(answer, outputStyleFor(zone, String));
   const text = hasNoTime ? countTexts(shown).join(' · ') : answerHeading(shown, zone, day);
-  return [{ text }, ...omissionBlocks(answer)];
+  const [first, ...others] = answer.omissions ?? [];
+  if (!isTerse || others.length === 0 || answer.summary.length === 0)
+    return [{ text }, ...omissionBlocks(answer)];
+  const more = t('Further limits: {0} ({1}).', others.length, t('--all lists them'));
+  return [{ text }, ...omissionBlocks({ omissions: [sentences(first, more)] })];
 }
 
 /** Frames the `findings` of pasted lines with the notes that explain them. Without a finding, the notes are the answer. */
@@ -29,11 +38,4 @@ export function pasteBlocks(
   if (answer.summary.length === 0) return [...omissionBlocks(answer), ...texts, ...findings];
   const heading = texts.length > 0 ? [{ heading: t('Notes') }] : [];
   return [...headingBlocks(answer, zone), ...findings, ...heading, ...texts];
-}
-
-/** Keeps the first `count` notes. The last of them counts the others. */
-export function firstNotes(notes: readonly string[], count: number): string[] {
-  if (notes.length <= count) return [...notes];
-  const more = t('Further notes: {0} ({1}).', notes.length - count, t('--all lists them'));
-  return [...notes.slice(0, count - 1), sentences(notes[count - 1], more)];
 }

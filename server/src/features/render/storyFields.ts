@@ -57,6 +57,9 @@ function decidingRows(finding: Finding): StoryRow[] {
   const evidence = storyOf(finding).filter(({ source }) => source === undefined);
   const directions = 'traffic' in finding && !finding.trafficFolded ? directionLines(finding) : [];
   const traffic = evidence.filter(({ line }) => directions.some((other) => isSameLine(line, other)));
+  const failedLines = ('traffic' in finding ? (finding.traffic ?? []) : []).flatMap(({ outcome, lines }) =>
+    outcome === 'delivered' ? [] : lines,
+  );
   // Beside a fault of its own, the time of a restart proves nothing.
   const hasOwnFault =
     !isStopOrKill(finding.cause) && evidence.some(({ isCause, line }) => isCause && !line.isTimeMark);
@@ -68,6 +71,8 @@ function decidingRows(finding: Finding): StoryRow[] {
   const effects = others.filter(({ line }) => line.role === 'effect');
   const ranked = new Set([
     ...evidence.filter(({ isCause }) => isCause),
+    // The direction that failed decides.
+    ...traffic.filter(({ line }) => failedLines.some((failed) => isSameLine(line, failed))),
     ...traffic,
     ...others.filter(({ line }) => isSameLine(line, finding.cause.at)),
     ...effects.slice(-1),
@@ -144,8 +149,8 @@ export function commonActionQuotes(incidents: readonly Incident[], style: Output
           location: locationText(line, style),
           note:
             same.length === incidents.length
-              ? t('Before each of them')
-              : t('Before {0} of the {1}', same.length, incidents.length),
+              ? t('Each time')
+              : t('{0} of {1} times', same.length, incidents.length),
           text,
         },
       ];
