@@ -161,9 +161,9 @@ describe('reading a collection', () => {
     assert.doesNotMatch(prompt, /log-lens-collect/);
   });
 
-  it('advises the command for a missing log, without names from the logs', async () =>
+  it('advises the command for a missing log, with the hosts and the day', async () =>
     assert.match(
       await answer(LEADER, 'incidents', '--all'),
-      /\$ log-lens collect HOSTS --sudo --since 2d --output more-logs\n/,
+      /\$ log-lens collect (?:10\.30\.0\.1\d ){5}--sudo --since 2026-12-25 --output more-logs\n/,
     ));
 });

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { listCases, withRecording } from '../support/recordings.ts';
 import { runCli } from '../support/terminal.ts';
@@ -58,7 +59,7 @@ function checkExcerpt(excerpt: string, output: string): void {
 }
 
 async function correlateIn(logs: string, at: string): Promise<string> {
-  const correlate = (folder: string): Promise<string> => outputOf(`correlate . --at ${at}`, folder);
+  const correlate = (folder: string): Promise<string> => outputOf(`correlate . --at ${at} --json`, folder);
   return logs.startsWith('samples/')
     ? correlate(join(ROOT, logs))
     : withRecording(listCases([logs])[0]!, correlate);
@@ -83,8 +84,8 @@ describe('the manual', () => {
   it('quotes verdicts that Correlate gives', async () => {
     const given: string[] = [];
     for (const [logs, at] of Object.entries(VERDICT_LINES)) {
-      const [, verdict = ''] = /^What happened\n([^]*?)\n\n/m.exec(await correlateIn(logs, at)) ?? [];
-      given.push(unwrapped(verdict));
+      const { incident } = JSON.parse(await correlateIn(logs, at)) as Correlation;
+      given.push(unwrapped(incident?.verdict?.words ?? ''));
     }
     for (const [page, quote = ''] of verdicts) {
       const text = unwrapped(quote.replace(/^> /gm, ''));

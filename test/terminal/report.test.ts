@@ -59,7 +59,7 @@ describe('log-lens report', () => {
     assert.match(out, /^report\.md: Server 8 lost the connection to the leader\n/);
     assert.match(
       text,
-      /^# Server 8 lost the connection to the leader\n\n1 incident · logs of 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\nCause unknown\.\n\n\*\*Impact:\*\* Server 8 is still outside .* ZooKeeper kept its quorum\./,
+      /^# Server 8 lost the connection to the leader\n\n1 incident · logs of 2 servers · 2023-10-24 10:32:\d\d to 10:32:\d\d · .*times in \+08:00\n\n\*\*Why:\*\* Cause unknown\.\n\n\*\*Impact:\*\* Server 8 is still outside .* ZooKeeper kept its quorum\./,
     );
     assert.match(text, /\n- Server 8 · node8 · 10\.255\.0\.141: /);
     assert.match(text, /\n## Evidence\n[^#]*\n## What to do\n\n1\. \w/);

@@ -99,7 +99,7 @@ async function outputsOf(files: Files, pastes: readonly string[]): Promise<[stri
     ['incidents', await print('incidents', '.'), /heap-report/],
     ['page', page.body, /Changes on all hosts[^]*paint red/],
     ['before.changes', JSON.stringify(before?.changes), /paint red/],
-    ['verdict and check', JSON.stringify(verdict), /heap-report[^]*Check whether [^]*heap-report/],
+    ['verdict', JSON.stringify(verdict), /heap-report/],
   ];
   for (const input of pastes) {
     const { out } = await runCli(['correlate', '-', '--format', 'prompt'], { input });

@@ -32,7 +32,7 @@ describe('output to a terminal', () => {
     const out = await inTerminal('incidents');
     assert.match(
       out,
-      /^2 incidents[^]*#1 {2}10:06:40 .*lost the connection[^]*Also at +#2 10:18:20[^]*Evidence/,
+      /^2 incidents[^]*#1 {2}10:06:40 .*lost the connection[^]*When +#1 .* · #2 10:18:20[^]*Evidence/,
     );
     const piped = (await runCli(['incidents', '.'], { cwd: folder.path })).out;
     assert.equal(out.replaceAll(/\s/g, ''), piped.replaceAll(/\s/g, ''));

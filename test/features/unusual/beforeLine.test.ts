@@ -142,7 +142,7 @@ describe("ZooKeeper's state", () => {
     const logs = unknownCauseLogs([130]);
     assert.match(
       await textAt(logs, '10:02:22'),
-      /Server 1 stopped responding.*\n +ZooKeeper kept its quorum\.[^]*\n {2}The leader was server 3\./,
+      /Server 1 stopped responding[^]*\n +Impact +ZooKeeper kept its quorum\.[^]*\n {2}The leader was server 3\./,
     );
     assert.match(
       await textAt(logs, '10:05:00'),

@@ -1,7 +1,8 @@
 import type { Cluster } from '../../facts/cluster.ts';
-import { type Omission, omissionText } from '../../facts/omissions.ts';
+import { enclosingSpan, type Omission, omissionText } from '../../facts/omissions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Interval } from '../../log/instant.ts';
+import { listsBy } from '../../log/listsBy.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
@@ -18,7 +19,11 @@ export function omissionNotes(
   extraOmissions: readonly Omission[] = [],
 ): string[] {
   const all = [...omissions, ...cluster.omissions.within(span), ...extraOmissions];
-  return all.map((omission) => omissionText(omission, mostCommonZone(cluster.ensemble)));
+  const merged = [...listsBy(all, ({ note }) => note)].flatMap(([note, same]) => {
+    const spans = same.flatMap(({ span: own }) => own ?? []);
+    return spans.length === same.length ? { note, span: enclosingSpan(spans) } : same;
+  });
+  return merged.map((omission) => omissionText(omission, mostCommonZone(cluster.ensemble)));
 }
 
 /**
