@@ -16,6 +16,12 @@ describe('the arguments of collect', () => {
     assert.deepEqual(typeof args === 'object' && args.hosts, hosts);
   });
 
+  it('take a date, and reach back to its start', () => {
+    const yesterday = new Date(Date.now() - 86_400_000).toISOString().slice(0, 10);
+    const args = parseCollectArguments(['zk1', '--since', yesterday, '--output', 'out']);
+    assert.match(typeof args === 'object' ? args.since : '', /^[23]d$/);
+  });
+
   const REFUSED: readonly (readonly [string[], RegExp])[] = [
     ...['-v', 'ops@-v', 'a;b', 'a b', '$(a)', '../a', 'a\n', 'zk1:22', ''].map((host): [string[], RegExp] => [
       ['--', host],
@@ -29,6 +35,7 @@ describe('the arguments of collect', () => {
     [['--namespace', 'a', '--data'], /--data works only with hosts/],
     [['zk1', '--context', 'a'], /--context works only with --namespace/],
     [['zk1', '--since', '2'], /expected a duration/],
+    [['zk1', '--since', '2999-01-01'], /a past date/],
     [['zk1', '--add', '/a\n/b'], /control characters/],
     [['zk1', '--json'], /Unknown option '--json'/],
     [['--script'], /no other arguments/],

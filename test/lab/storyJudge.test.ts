@@ -99,12 +99,22 @@ const RIGHT = {
   ...precededBy(4),
 };
 
-const stillOut = (...steps: string[]): object => ({
+const stillOut = (...steps: object[]): object => ({
   open: true,
   to: END,
-  outages: [{ ...zk1, from: FAULT.from, to: END }],
+  outages: [{ ...zk1, from: FAULT.from, to: END, open: true }],
   longestOutage: { atLeastMs: END - FAULT.from },
-  cause: { ...CAUSE, steps: steps.map((words) => ({ words })) },
+  cause: { ...CAUSE, steps: steps.map((step) => ({ words: '', ...step })) },
+});
+const STILL_FROZEN = { ...LASTING, faults: [{ ...LASTING.faults[0], name: 'freeze' }] };
+const frozen = (pause: object): object => ({
+  ...stillOut(),
+  outages: [{ ...zk1, from: FAULT.from, to: END, open: true, pause }],
+  cause: { ...CAUSE, id: 'frozen/process', steps: [{ words: '', servers: [zk1] }] },
+});
+const withModes = (...later: object[]): object => ({
+  ...TRUTH,
+  modeChanges: { ...TRUTH.modeChanges, zk1: [...TRUTH.modeChanges.zk1.slice(0, 2), ...later] },
 });
 const withCause = (change: object): object => ({ cause: { ...CAUSE, ...change } });
 const noWrites = (atLeastMs: number, atMostMs: number): object => ({
@@ -186,18 +196,26 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
     ['too long an outage', { longestOutage: { atLeastMs: 40_000 } }, ['false outages']],
     ['too short an outage', { longestOutage: { atLeastMs: 0, atMostMs: 2_000 } }, ['false outages']],
     ['wide bounds', { longestOutage: { atLeastMs: 1_000, atMostMs: 60_000 } }, []],
-    ['"still out" of a server that rejoined', { open: true }, ['false outages']],
+    [
+      '"still out" of a server that rejoined',
+      { outages: [{ ...zk1, ...FAULT, open: true }] },
+      ['false outages'],
+    ],
     [
       'a line that shows no return',
-      { lines: [{ uri: '', title: 'server 1 rejoined', instant: 40_000 }] },
+      { lines: [{ uri: '', role: 'end', instant: 40_000 }] },
       ['false outages'],
+    ],
+    ['an exact length of a freeze that goes on', frozen({ ms: 5_000 }), ['false outages'], STILL_FROZEN],
+    ['a lower bound for it', frozen({ ms: 5_000, atLeast: true }), [], STILL_FROZEN],
+    [
+      'the time of a standalone member',
+      { longestOutage: { atLeastMs: 40_000 } },
+      [],
+      withModes({ at: 50_000, mode: 'standalone' }, { at: 70_000, mode: 'follower' }),
     ],
     ['a follower as the leader', { firstWasLeader: true }, ['false outages']],
-    [
-      'too long an election',
-      { words: 'Server 1 was running, but found no leader for 42 s.' },
-      ['false outages'],
-    ],
+    ['too long an election', { failedElectionMs: 42_000 }, ['false outages']],
     [
       'an end on a stepped clock',
       { to: 90_000, outages: [{ ...zk1, from: 30_000, to: 90_000 }] },
@@ -240,6 +258,12 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
       ['false clients'],
     ],
     [
+      'a guess at a server that had no fault',
+      { alsoSeen: [{ id: 'server-paused/session', certainty: 'possible', servers: [zk2] }] },
+      ['false clients'],
+      { ...TRUTH, faults: [{ ...TRUTH.faults[0], peer: 'zk1' }] },
+    ],
+    [
       'a freeze of a running client',
       { alsoSeen: [{ id: 'client-frozen/late', certainty: 'likely', servers: [] }] },
       ['false clients'],
@@ -276,19 +300,14 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
     ['a delay of dropped packets', { traffic: [{ ...LOST, outcome: 'late' }] }, ['false traffic']],
   ],
   steps: [
-    [
-      'a test that fails until the repair',
-      stillOut('It worked if srvr reports a Mode on server 1.'),
-      [],
-      LASTING,
-    ],
+    ['a test that fails until the repair', stillOut({ verifies: 'serving', servers: [zk1] }), [], LASTING],
     [
       'a test that passes already',
-      stillOut('Restart server 1.', 'It worked if srvr reports a Mode on server 3.'),
+      stillOut({ servers: [zk1] }, { verifies: 'serving', servers: [zk3] }),
       ['false steps'],
       LASTING,
     ],
-    ['no step for the server that is out', stillOut('Check server 3.'), ['absent steps'], LASTING],
+    ['no step for the server that is out', stillOut({ servers: [zk3] }), ['absent steps'], LASTING],
   ],
 };
 
@@ -374,7 +393,7 @@ describe('the judge of a client that was frozen', () => {
     to: 50_500,
     kind: 'session-disrupted',
     cause: { id: 'client-frozen/late', certainty: 'possible', servers: [] },
-    verdict: { headline: 'agent on zk1 lost its session.' },
+    clients: [{ name: 'agent on zk1', lostSession: true }],
     sessionsExpired: 1,
     lines: [],
     ...precededBy(1),
@@ -393,7 +412,7 @@ describe('the judge of a client that was frozen', () => {
   it('rejects another command', () => assert.deepEqual(falseIn(precededBy(2)), ['false before']));
 
   it('rejects both for another client', () =>
-    assert.deepEqual(falseIn({ verdict: { headline: 'agent on zk2 lost its session.' } }), [
+    assert.deepEqual(falseIn({ clients: [{ name: 'agent on zk2', lostSession: true }] }), [
       'false sessions',
       'false before',
     ]));

@@ -75,6 +75,8 @@ function toProtocolStep(
     linkToUnusual,
     asksWhatRan,
     suspect,
+    isServingCheck,
+    isPortCheck,
     servers = [],
   }: AdviceStep,
   { members }: Deployment,
@@ -88,6 +90,8 @@ function toProtocolStep(
     ...(linkToUnusual && { linkToUnusual }),
     ...(asksWhatRan && { asksWhatRan }),
     ...(suspect && { suspect }),
+    ...(isServingCheck && { verifies: 'serving' }),
+    ...(isPortCheck && { verifies: 'connection' }),
     ...(servers.length > 0 && {
       servers: servers.map(({ node, myid }) => ({ node, ...(myid !== undefined && { myid }) })),
     }),

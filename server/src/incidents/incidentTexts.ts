@@ -56,6 +56,7 @@ export type IncidentTexts = Pick<
   | 'duration'
   | 'quorumKept'
   | 'ledToFailure'
+  | 'failedElectionMs'
 >;
 
 export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): IncidentTexts {
@@ -78,6 +79,8 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const { isSparse } = cluster.coverage;
   const [first, ...details] = openingStatements(incident, similar) as [Statement, ...Statement[]];
   const ofQuorum = kind === 'quorum-lost' ? lostQuorumHeadline(first.text, incident, cluster) : undefined;
+  const joinFailure = joinFailureText(incident);
+  const election = failedElection(incident);
   const statements = [
     { ...first, text: ofQuorum ?? first.text },
     ...details,
@@ -85,7 +88,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
     ...asBrief(causes),
     ...asStatements('impact', ...effects),
     ...(ofQuorum ? [] : alreadyOutStatements(incident)),
-    ...asFurtherFaults(undefined, joinFailureText(incident), exitDuringOutageText(incident)),
+    ...asFurtherFaults(undefined, joinFailure, exitDuringOutageText(incident)),
     ...repairStatements(incident, recovery),
     ...otherFaultStatements(incident),
     ...asStatements('impact', primary.isStartUnknown && t('The outage began before the logs start.')),
@@ -101,6 +104,10 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   return {
     ...(primary.lostRole.role === 'leading' && { firstWasLeader: true }),
     statements,
+    ...(election &&
+      joinFailure === electionText(incident) && {
+        failedElectionMs: Math.round(election.to - election.from),
+      }),
     ...titleOf(incident, similar),
     ...(cause === primary.cause && isPlainDropout(incident) && { plainDropout: true }),
     ...(recovery.duration && { duration: recovery.duration }),

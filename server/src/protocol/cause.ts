@@ -92,6 +92,8 @@ export interface Step {
   linkToUnusual?: string;
   /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
   asksWhatRan?: true;
+  /** Set on a final check: that its servers are serving, or can connect to a peer. */
+  verifies?: 'serving' | 'connection';
   /** Set if the step checks an action that can cause the fault. Not part of the terminal's JSON. */
   checksAction?: true;
   /** Set on the repair of a cause that is not proven, which short outputs leave out. Not part of the terminal's JSON. */

@@ -217,6 +217,8 @@ export interface IncidentFields extends WithTraffic, Title, Description, WithVer
   plainDropout?: true;
   /** For `flapping`: how often its first server dropped out. */
   dropouts?: number;
+  /** How long its first server ran without finding the leader that the others had. */
+  failedElectionMs?: number;
   /**
    * Present when the logs do not show when it ended, as in an excerpt. `to` is then the last line about it,
    * not its end.
@@ -304,6 +306,8 @@ export interface Problem extends Title, Description, WithVerdict {
   occurrenceFrom?: number;
   /** When the latest ten occurrences began, if each is a lost session or connection. Absent for a single one. */
   occurrenceStarts?: number[];
+  /** The clients that lost a connection in the occurrence that it describes. */
+  clients?: AffectedClient[];
   count: number;
   /** Present if `count` counts log lines. Otherwise it counts how often the fault occurred. */
   unit?: 'lines';
@@ -353,6 +357,10 @@ export interface Outage extends ServerName {
   startUnknown?: true;
   /** Present if it may have ended well before or after `to`. */
   endUnknown?: true;
+  /** Present if it is not over when the logs end. */
+  open?: true;
+  /** The pause or freeze that caused it. */
+  pause?: { ms: number; atLeast?: true };
   /** A verb phrase that follows the server's name: `froze for 7 s`, `lost the connection to the leader`. */
   how: string;
   /** Its own cause. Absent if it is only an effect of another outage. */

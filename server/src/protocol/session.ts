@@ -1,4 +1,4 @@
-import type { IncidentCause, IncidentLine, LineLocation } from './incidents.ts';
+import type { AffectedClient, IncidentCause, IncidentLine, LineLocation } from './incidents.ts';
 import type { UnreadFile } from './unread.ts';
 import type { Description } from './statements.ts';
 import type { Title } from './title.ts';
@@ -55,6 +55,8 @@ export interface SessionDisruption extends Title, Description {
   beganBy?: number;
   to: number;
   outcome: SessionOutcome;
+  /** Its client, and in a finding the others that lost their connections with it. */
+  clients?: AffectedClient[];
   /** The cause, described in one clause: `the client paused 56 s for GC`. */
   cause: IncidentCause;
   /**

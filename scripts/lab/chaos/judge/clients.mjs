@@ -17,26 +17,22 @@ import {
   widened,
 } from './facts.mjs';
 
-/** @param {string} words */
-const hostsIn = (words) => [...words.matchAll(/agent on (\w+)/g)].map(([, host]) => host);
+/** The clients that a finding names, by their hosts. */
+const claimsOf = ({ affectedClients = [], clients = [] }) =>
+  [...affectedClients, ...clients].map(({ name, lostSession }) => ({
+    host: name.split(' ').at(-1),
+    lostSession,
+  }));
 
-/** The clients that a finding names. A problem has no field for them, and names them in its headline. */
-function claimsOf({ affectedClients = [], verdict, outages = [] }) {
-  const listed = affectedClients.flatMap(({ name, lostSession }) =>
-    hostsIn(name).map((host) => ({ host, lostSession })),
-  );
-  const headline = outages.length === 0 ? (verdict?.headline ?? '') : '';
-  if (!/ lost (?:its|their) /.test(headline)) return listed;
-  const lostSession = / lost (?:its|their) sessions?\b(?! or)/.test(headline);
-  return [...listed, ...hostsIn(headline).map((host) => ({ host, lostSession }))];
-}
+/** The hosts of the clients that a finding without an outage is about. */
+const hostsOf = (finding) => (finding.outages?.length > 0 ? [] : claimsOf(finding).map(({ host }) => host));
 
 /**
  * Finds the freeze of a client at whose end a finding about that client is dated. A frozen client logs nothing.
  * @param {import('./facts.mjs').Finding} finding @param {import('./facts.mjs').Truth} truth
  */
 export function freezeBefore(finding, { faults }) {
-  const hosts = finding.outages?.length > 0 ? [] : hostsIn(finding.verdict?.headline ?? '');
+  const hosts = hostsOf(finding);
   return faults.find(
     ({ name, servers, to }) =>
       name === 'client-freeze' && hosts.includes(servers[0]) && Math.abs(finding.from - to) <= SLACK_MS,
@@ -78,6 +74,23 @@ function isTrueCause({ id, servers }, hosts, finding, truth) {
   }
 }
 
+/** Even a guess is false if it says that a server did not answer, while only another follower had a fault. */
+function* judgeSilentServer({ id, servers }, hosts, finding, truth) {
+  if (!id.startsWith('server-paused/') || servers.length === 0) return;
+  const named = servers.map(nameOf);
+  const leads = (name) =>
+    truth.modeChanges[name]?.findLast(({ at }) => at <= finding.from)?.mode === 'leader';
+  const faults = faultsNear(truth, finding);
+  yield check(
+    faults.length > 1 ||
+      faults.some((fault) =>
+        placeOf(fault).some((name) => [...named, ...hosts].includes(name) || leads(name)),
+      ),
+    `${named.join(', ')} did not answer`,
+    `the lab did: ${faults.map(formatFault).join('; ') || 'nothing'}`,
+  );
+}
+
 /** @type {import('./facts.mjs').Judge} */
 export const clients = {
   *stated(finding, { truth }) {
@@ -92,9 +105,13 @@ export const clients = {
       const statement = `the client on ${host} lost its ${lostSession ? 'session' : 'connection'} after ${formatTime(finding.from)}`;
       yield check(isTrue, statement, 'it kept it');
     }
-    const hosts = hostsIn(finding.verdict?.headline ?? finding.title);
+    const hosts = hostsOf(finding);
     for (const cause of causesOf(finding)) {
-      if (!OF_CLIENTS.test(cause.id) || cause.certainty === 'possible') continue;
+      if (!OF_CLIENTS.test(cause.id)) continue;
+      if (cause.certainty === 'possible') {
+        yield* judgeSilentServer(cause, hosts, finding, truth);
+        continue;
+      }
       const statement = `${cause.id} (${cause.certainty}) for the client on ${hosts.join(', ') || 'any host'}`;
       const fact = `the lab did: ${faultsNear(truth, finding).map(formatFault).join('; ') || 'nothing'}`;
       yield check(isTrueCause(cause, hosts, finding, truth), statement, fact);

@@ -5,7 +5,7 @@ import { formatTime } from '../truth.mjs';
  * @typedef {import('../truth.mjs').Truth} Truth
  * @typedef {import('../truth.mjs').Span} Span
  * @typedef {import('../truth.mjs').Fault} Fault
- * @typedef {Record<string, any>} Finding an incident or a problem, as the JSON of any build has it
+ * @typedef {Record<string, any>} Finding an incident or a problem, as the JSON has it
  * @typedef {{ verdict: 'right' | 'absent' | 'false' | 'coincidence', text: string }} Verdict
  *
  * @typedef {object} Context

@@ -12,31 +12,22 @@ import {
   overlapMs,
   overlaps,
   seconds,
-  serversIn,
   SLACK_MS,
   TIMEOUT_MS,
   widened,
   withoutMode,
 } from './facts.mjs';
 
-/** An outage of an open incident that ends this close to the incident's end is open too. */
-const SAME_END_MS = 1000;
+/** The polls of `srvr` are this far apart at most. */
+const POLL_MS = 1000;
 
-/** The outages that a finding says are not over. No field marks them. @param {import('./facts.mjs').Finding} finding */
-export function openOutages({ open, to, outages = [], impact = [] }) {
-  if (!open) return [];
-  const named = impact.filter((sentence) => sentence.includes(' still ')).flatMap(serversIn);
-  const isLast = (outage) =>
-    !outages.some((later) => nameOf(later) === nameOf(outage) && later.from > outage.from);
-  const isOpen = (outage) =>
-    named.length > 0 ? named.includes(nameOf(outage)) : !outage.endUnknown && outage.to > to - SAME_END_MS;
-  return outages.filter((outage) => isLast(outage) && isOpen(outage));
-}
+/** The outages that a finding says are not over. @param {import('./facts.mjs').Finding} finding */
+export const openOutages = ({ outages = [] }) => outages.filter(({ open }) => open);
 
 /** Whether `srvr` showed a mode near an instant. */
 const hadMode = (truth, name, at) =>
   !withoutMode(truth, name).some(
-    ({ from, to }) => from < at - SAME_END_MS && Math.min(at + SLACK_MS, truth.end) <= to,
+    ({ from, to }) => from < at - POLL_MS && Math.min(at + SLACK_MS, truth.end) <= to,
   );
 
 /** Whether a server can have led when a finding began. A new leader shows no mode until it has a quorum. */
@@ -45,7 +36,7 @@ function hadLed({ modeChanges }, name, { from }) {
   const wasElected = modeChanges[name]?.some(
     ({ at, mode }) => mode === 'leader' && contains(around(from, SLACK_MS), at),
   );
-  return wasElected || [SLACK_MS, SAME_END_MS].some((ms) => modeAt(from - ms) !== 'follower');
+  return wasElected || [SLACK_MS, POLL_MS].some((ms) => modeAt(from - ms) !== 'follower');
 }
 
 /** Judges one outage whose ends the finding claims to know. */
@@ -63,10 +54,21 @@ function judgeLength(outage, { longestOutage }, truth) {
   return check(isTrue, statement, `it was out for ${seconds(realMs)} of that`);
 }
 
+/** A member that runs standalone answers `srvr`, but is out of its ensemble. @returns {import('./facts.mjs').Truth} */
+const withStandaloneOut = (truth) => ({
+  ...truth,
+  modeChanges: Object.fromEntries(
+    Object.entries(truth.modeChanges).map(([name, changes]) => [
+      name,
+      changes.map((change) => (change.mode === 'standalone' ? { ...change, mode: 'out' } : change)),
+    ]),
+  ),
+});
+
 /** Judges the lower bound of a finding's longest outage, also if an end is unknown. */
 function* judgeLowerBound({ longestOutage, outages: told = [] }, truth) {
   const realMs = (outage) => {
-    const spans = outOfService(truth, nameOf(outage)).filter((out) =>
+    const spans = outOfService(withStandaloneOut(truth), nameOf(outage)).filter((out) =>
       overlaps(out, widened(outage, SLACK_MS)),
     );
     return overlapMs({ from: truth.bootedAt, to: truth.end }, spans);
@@ -101,19 +103,34 @@ function* judgeUpperBound(finding, { truth, others }) {
   }
 }
 
-/** A server that does not run holds no election. This sentence has no field. */
+/** A freeze that lasts until the logs are collected has no exact length. */
+function* judgePause(outage, { faults }) {
+  const name = nameOf(outage);
+  const { ms, atLeast } = outage.pause ?? {};
+  const freeze = faults.find(
+    (fault) =>
+      fault.name === 'freeze' && fault.isOpen && fault.servers.includes(name) && overlaps(fault, outage),
+  );
+  if (ms !== undefined && freeze && outage.open)
+    yield check(
+      atLeast === true || freeze.to - freeze.from <= ms + SLACK_MS,
+      `${name} froze for ${seconds(ms)}`,
+      `it was still frozen after ${seconds(freeze.to - freeze.from)}`,
+    );
+}
+
+/** A server that does not run holds no election. */
 function* judgeElection(finding, truth) {
-  const [, id, claimed] =
-    /erver (\d) was running, but found no leader for (?:about )?([\d.]+) s/.exec(finding.words) ?? [];
-  if (!id) return;
-  const name = `zk${id}`;
+  const { failedElectionMs, first } = finding;
+  if (failedElectionMs === undefined) return;
+  const name = nameOf(first);
   const stalls = truth.faults.filter(
     (fault) => /^(?:freeze|cpu-quota)$/.test(fault.name) && fault.servers.includes(name),
   );
   const runningMs = overlapMs(finding, outOfService(truth, name)) - overlapMs(finding, stalls);
-  const statement = `${name} was running, but found no leader for ${claimed} s`;
+  const statement = `${name} was running, but found no leader for ${seconds(failedElectionMs)}`;
   yield check(
-    Number(claimed) * 1000 <= runningMs + SLACK_MS,
+    failedElectionMs <= runningMs + SLACK_MS,
     statement,
     `it ran for ${seconds(runningMs)} of its outage`,
   );
@@ -123,13 +140,13 @@ function* judgeElection(finding, truth) {
 export const outages = {
   *stated(finding, context) {
     const { truth, logsEnd } = context;
-    const open = openOutages(finding);
     for (const outage of finding.outages ?? []) {
       const name = nameOf(outage);
       const wasStandalone = truth.modeChanges[name]?.some(({ mode }) => mode === 'standalone');
       if (!(name in truth.modeChanges) || wasStandalone) continue;
       if (!outage.startUnknown && !outage.endUnknown) yield judgeLength(outage, finding, truth);
-      if (open.includes(outage)) {
+      yield* judgePause(outage, truth);
+      if (outage.open) {
         const isOut = outOfService(truth, name).some((out) =>
           overlaps(out, around(Math.min(logsEnd, truth.end), SLACK_MS)),
         );
@@ -142,15 +159,11 @@ export const outages = {
         );
       }
     }
-    for (const { title = '', instant } of finding.lines) {
-      const id = /^server (\d) (?:re)?joined$/.exec(title)?.[1];
+    const names = (finding.outages ?? []).map(nameOf);
+    for (const { instant } of finding.lines.filter(({ role }) => role === 'end' && names.length > 0)) {
       const readings = [instant, ...truth.steps.flatMap(({ ms }) => [instant - ms, instant + ms])];
-      if (id && !readings.some((at) => at < truth.end && hadMode(truth, `zk${id}`, at)))
-        yield check(
-          false,
-          `a line shows that zk${id} rejoined at ${formatTime(instant)}`,
-          'srvr showed no mode then',
-        );
+      if (!readings.some((at) => at < truth.end && names.some((name) => hadMode(truth, name, at))))
+        yield check(false, `a line shows a return at ${formatTime(instant)}`, 'srvr showed no mode then');
     }
     if (finding.firstWasLeader && !hadLed(truth, nameOf(finding.first), finding))
       yield check(

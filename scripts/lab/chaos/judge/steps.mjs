@@ -7,11 +7,9 @@ const serversOf = ({ words, servers = [] }) => [...serversIn(words), ...servers.
 
 /** Whether a step's test passes when the logs are collected, or undefined if the truth cannot tell. */
 function passesAlready(step, truth) {
-  const test = /It worked if (.*)/.exec(step.words)?.[1] ?? '';
-  const named = serversIn(test).length > 0 ? serversIn(test) : serversOf(step);
-  if (named.length === 0) return undefined;
-  if (test.includes('reports a Mode')) return !named.some((name) => isOutAtEnd(truth, name));
-  if (!/can connect to|no longer times out/.test(test)) return undefined;
+  const named = (step.servers ?? []).map(nameOf);
+  if (named.length === 0 || !step.verifies) return undefined;
+  if (step.verifies === 'serving') return !named.some((name) => isOutAtEnd(truth, name));
   return !truth.faults.some(
     ({ isOpen, servers, peer }) => isOpen && [...servers, peer].some((name) => named.includes(name)),
   );

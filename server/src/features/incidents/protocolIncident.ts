@@ -132,7 +132,7 @@ function longestOutageOf(
 
 function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {
   const { start, end, to } = absenceOf(outage, cluster);
-  const { id, kind, certainty, label } = outage.cause;
+  const { id, kind, certainty, label, pause } = outage.cause;
   const leader = leaderBeyondFailedLink(outage, cluster);
   return {
     ...toProtocolName(outage.server),
@@ -140,6 +140,11 @@ function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {
     to: outage.to,
     ...((start === 'latest' || start === 'assumed') && { startUnknown: true }),
     ...(end !== 'exact' && to !== Infinity && { endUnknown: true }),
+    ...(outage.isOpen && !outage.isEndUnknown && { open: true }),
+    ...(pause &&
+      outage.isOwnFault && {
+        pause: { ms: Math.round(pause.to - pause.from), ...(pause.isLowerBound && { atLeast: true }) },
+      }),
     how: outage.cause.verbPhrase,
     ...(outage.isOwnFault && { fault: { id, kind, certainty, label } }),
     ...(leader && { leader: toProtocolName(leader) }),

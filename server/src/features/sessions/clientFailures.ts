@@ -10,11 +10,13 @@ import {
   hasServerLogs,
   isUnnamedClient,
 } from '../../facts/sessions/clientLogs.ts';
+import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { fileOf } from '../../files/partAt.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import type { Harm, IncidentCause } from '../../protocol/incidents.ts';
+import { listsBy } from '../../log/listsBy.ts';
+import type { AffectedClient, Harm, IncidentCause } from '../../protocol/incidents.ts';
 
 /** A client may notice an outage this much earlier than the servers, or this much later. */
 const CLIENT_NOTICE_MS = 10_000;
@@ -81,3 +83,9 @@ export const whichClientText = (client: ClientLog | undefined, cluster: Cluster)
   client && !isUnnamedClient(client) && isAmongOthers(cluster)
     ? t('This concerns {0}.', client.name)
     : undefined;
+
+/** Lists the clients of some disruptions, each once. */
+export const clientsOfLosses = (disruptions: readonly Disruption[]): AffectedClient[] =>
+  [...listsBy(disruptions, ({ client }) => client)].flatMap(([client, own]) =>
+    client ? { name: client.name, lostSession: own.some(({ outcome }) => outcome === 'expired') } : [],
+  );

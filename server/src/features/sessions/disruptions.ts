@@ -18,7 +18,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes } from '../incidents/omissions.ts';
-import { isWorthNaming } from './clientFailures.ts';
+import { clientsOfLosses, isWorthNaming } from './clientFailures.ts';
 import { sessionActivity } from './sessionActivity.ts';
 
 /** The maximum size of the logs that are analysed for an editor's request about a session. */
@@ -202,6 +202,7 @@ export async function toProtocolDisruption(
     ...(!isOnsetLogged(cause) && { beganBy: Math.round(beganBy) }),
     to,
     outcome,
+    ...(client && { clients: clientsOfLosses([disruption]) }),
     cause: {
       id,
       kind,

@@ -11,6 +11,7 @@ import { formatClientList } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 import { titleFrom } from '../../protocol/title.ts';
+import { clientsOfLosses } from './clientFailures.ts';
 
 /** The disruptions of one fault. The first one says most about it. */
 export type Occasion = readonly [DiagnosedDisruption, ...DiagnosedDisruption[]];
@@ -136,6 +137,7 @@ export async function withOtherClients<
       ...(namesAll && isAlike ? asRedundant(losses) : losses),
       ...asStatements('detail', isSame && t('The other clients had the same cause.')),
     ]),
+    clients: clientsOfLosses(occasion),
     lines: [...described.lines, ...lines],
   };
 }

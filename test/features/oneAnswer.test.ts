@@ -1,0 +1,130 @@
+// One fault gets one finding, and each part of its block says one thing.
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { diagnose, ensemble, type Files, follows, starts } from '../support/diagnosis.ts';
+import { sudo, syslog } from '../support/hostLogs.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { runCli } from '../support/terminal.ts';
+
+async function printed(files: Files, ...args: string[]): Promise<string> {
+  const [command = 'incidents', ...options] = args;
+  const { out, err } = await runCli([command, '.', '--zone', 'UTC', ...options], {
+    cwd: new LogFolder(files).path,
+  });
+  return `${out}${err}`;
+}
+
+const kazoo = (host: string, lines: readonly string[]): Files => ({
+  [`${host}/agent.log`]: lines
+    .map((line) => `2026-03-02 ${line.replace(': ', ' kazoo.client: ')}\n`)
+    .join(''),
+});
+const connecting = (time: string, myid: number): string =>
+  `${time} INFO: Connecting to 10.0.0.${myid}(10.0.0.${myid}):2181, use_ssl: False`;
+const connected = (time: string): string =>
+  `${time} INFO: Zookeeper connection established, state: CONNECTED`;
+const dropped = (time: string): string =>
+  `${time} WARNING: Connection dropped: outstanding heartbeat ping not received`;
+
+const CONFIG = { 'zk-1/zoo.cfg': [1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('') };
+const timesOut = (time: string): string => `${time} WARN Learner: Exception when following the leader
+java.net.SocketTimeoutException: Read timed out
+${time}.100 INFO QuorumPeer: LOOKING`;
+const expires = (time: string, id: number): string =>
+  `${time} INFO ZooKeeperServer: Expiring session 0x100007a1b2c000${id}, timeout of 6000ms exceeded`;
+
+describe("a client's lost connection", () => {
+  const moves = [dropped('10:02:00,000'), connecting('10:02:00,010', 3), connected('10:02:00,020')];
+  const first = [connecting('10:00:10,000', 1), connected('10:00:10,020')];
+  const both = [
+    connecting('10:00:10,000', 2),
+    connecting('10:00:10,002', 1),
+    connected('10:00:10,020'),
+    connected('10:00:10,022'),
+  ];
+  const wordsWith = async (start: readonly string[]): Promise<string | undefined> =>
+    (await diagnose({ ...ensemble(), ...CONFIG, ...kazoo('app', [...start, ...moves]) })).problems[0]?.words;
+
+  it('names its server if the log has one session', async () =>
+    assert.match((await wordsWith(first)) ?? '', /server 1 did not answer/));
+
+  it('names no server if two sessions share the log', async () =>
+    assert.match((await wordsWith(both)) ?? '', /timed out without an answer from its server/));
+
+  it('is not blamed on its link while slow fsyncs hold up the servers', async () => {
+    const fsyncs = ['10:01:57', '10:02:00', '10:02:03', '10:02:06'].map(
+      (time) =>
+        `${time} WARN FileTxnLog: fsync-ing the write ahead log in SyncThread:2 took 2900ms which will adversely effect operation latency.`,
+    );
+    const client = kazoo('app', [
+      ...first,
+      dropped('10:02:00,000'),
+      connecting('10:02:00,010', 3),
+      dropped('10:02:02,010'),
+      connecting('10:02:07,000', 1),
+      connected('10:02:07,020'),
+    ]);
+    assert.doesNotMatch(await printed({ ...ensemble({ 2: fsyncs }), ...CONFIG, ...client }), /cut off/);
+  });
+});
+
+it('an expired session counts under the later of two incidents', async () => {
+  const { incidents } = await diagnose(
+    ensemble({
+      1: [timesOut('10:01:00'), follows('10:04:00')],
+      2: [timesOut('10:03:00'), follows('10:03:02')],
+      3: [expires('10:01:03', 1), expires('10:03:01', 2)],
+    }),
+  );
+  assert.deepEqual(
+    incidents.map(({ sessionsExpired }) => sessionsExpired),
+    [1, 1],
+  );
+});
+
+it('a stop before a failed start is a further fault, with its time', async () => {
+  const fails = `10:01:10 INFO QuorumPeerConfig: Reading configuration from: /conf/zoo.cfg
+10:01:10.100 ERROR QuorumPeerMain: Invalid config, exiting abnormally
+Caused by: java.lang.NumberFormatException: For input string: "10s"`;
+  assert.match(
+    await printed(ensemble({ 1: [fails, starts('10:02:00'), follows('10:02:02')] })),
+    /^#1 .* could not start, because the configuration was invalid\.\n +Also +10:0\d:\d\d {2}Before that/m,
+  );
+});
+
+it('the command that collects more has the hosts and the day', async () =>
+  assert.match(
+    await printed({ ...ensemble({ 1: [timesOut('10:01:00'), follows('10:01:02')] }), ...CONFIG }),
+    /\$ log-lens collect 10\.0\.0\.1 10\.0\.0\.2 10\.0\.0\.3 --sudo --since 2026-03-02 /,
+  ));
+
+it('a CPU limit is no secret, and is checked first', async () => {
+  const froze = `10:01:00 WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 14000 ms, total pause: info level: 0, warn level: 1
+No GCs detected`;
+  const text = await printed({
+    ...ensemble({ 1: [froze, timesOut('10:01:00'), follows('10:01:02')] }),
+    ...syslog('zk-1', [sudo('10:00:45.500', 'systemctl set-property zookeeper CPUQuota=1%')]),
+  });
+  assert.match(text, /What to do +1\. Check whether “systemctl set-property zookeeper CPUQuota=1%”/);
+});
+
+it('harmless files get no note', async () => {
+  const status = [
+    'No custom configurators were discovered',
+    'Found resource [logback.xml]',
+    'End of configuration',
+  ]
+    .map((text) => `10:00:00,100 |-INFO in ch.qos.logback.classic.LoggerContext[default] - ${text}\n`)
+    .join('');
+  const text = await printed({
+    ...ensemble({ 1: [timesOut('10:01:00'), follows('10:01:02')] }),
+    'zk-1/zookeeper.out': status,
+    'zk-1/messages': ['09:40:01', '09:40:02']
+      .map((time) => `Mar  2 ${time} zk-1 systemd[1]: Started Session 4 of user ops.\n`)
+      .join(''),
+  });
+  assert.doesNotMatch(text, /not read|overlaps/);
+});
+
+it("an ensemble's first start is no period without writes", async () =>
+  assert.doesNotMatch(await printed(ensemble(), 'correlate', '--at', '10:00:20'), /without writes/));
