@@ -43,6 +43,10 @@ describe('the other end of a quorum connection', () => {
       goodbye('10:01:09.000', 1, 4001),
     ],
   });
+  const steppedBack = ensemble({
+    1: [runs('10:00:59'), losesLeader('10:00:00.500')],
+    3: [...JOINS, timesOut('10:01:00.000', 1), goodbye('10:01:00.001', 1)],
+  });
   const noAcknowledgement =
     '10:01:00.000 WARN LearnerHandler: Closing connection to peer due to transaction timeout.';
   const unacknowledged = (...lines: string[]): Files =>
@@ -63,6 +67,7 @@ describe('the other end of a quorum connection', () => {
     ['the loss of that leader, and not of the next', frozenLeader, 'zk-3/zookeeper.log GOODBYE /10.0.0.1', 'zk-1', 'server 1 · about server 3 · −1 min | 10:01:00,000 Exception when following the l'],
     ['the old connection, which the leader closed late', reconnects, 'zk-1/zookeeper.log 10:01:00,000', 'zk-3', 'server 3 · about server 1 · +7.9 s | 10:01:07,900 ******* GOODBYE /10.0.0.1:4000'],
     ['the new connection', reconnects, 'zk-1/zookeeper.log 10:01:08,000', 'zk-3', 'server 3 · about server 1 · +1.0 s | 10:01:09,000 ******* GOODBYE /10.0.0.1:4001'],
+    ["a follower's line after its clock was set back", steppedBack, 'zk-3/zookeeper.log Read timed out', 'zk-1', 'server 1 · about server 3 · −59.5 s | 10:00:00,500 Exception when following the l'],
     ['the first line, although it names no follower', unacknowledged(noAcknowledgement, goodbye('10:01:00.001', 1)), 'zk-1/zookeeper.log Exception when', 'zk-3', 'server 3 · about server 1 · −10 ms | 10:01:00,000 Closing connection to peer due'],
     ['no such line if it may be about another', unacknowledged(noAcknowledgement, goodbye('10:01:00.001', 1), goodbye('10:01:00.002', 2)), 'zk-1/zookeeper.log Exception when', 'zk-3', 'server 3 · about server 1 · −9 ms | 10:01:00,001 ******* GOODBYE /10.0.0.1:4000'],
   ];

@@ -46,7 +46,7 @@ it('the sample incident is explained by its GC pause, its packets and its transa
   const { out } = await runCli(['correlate', '.', '--at', 'zk-5/zookeeper.log:286'], { cwd });
   assert.match(
     out,
-    /What happened\n +Server 4 paused for 15\.7 s \(Full GC\)\.\n +ZooKeeper kept its quorum/,
+    /What happened\n +Server 4 paused for 15\.7 s \(Full GC\)\.\n +Impact +ZooKeeper kept its quorum/,
   );
   assert.match(out, /GC\(66\) Pause Full.*server 4 paused for 15\.7 s · zk-4\/gc\.log:201/);
   const unfolded = await runCli(['correlate', '.', '--at', 'zk-5/zookeeper.log:286', '--all'], { cwd });

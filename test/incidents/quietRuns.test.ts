@@ -175,7 +175,7 @@ describe('the end of a quiet process', () => {
     const gc = gcLog('12:00', '12:00', true).replaceAll(':00.000', ':02.000');
     assert.match(
       await ask({ 'server.log': log, 'zookeeper-gc.log': gc }, 'incidents'),
-      /stopped or crashed\. The incident is dated by the last sign of life/,
+      /stopped or crashed\. Why The incident is dated by the last sign of life/,
     );
   });
 

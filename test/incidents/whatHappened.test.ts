@@ -39,7 +39,7 @@ describe('a correlation during an incident', () => {
     );
     assert.match(
       sections.get('What happened') ?? '',
-      /^ {2}No writes were possible for 17\.3 s\.\n {2}Server 3 \(leader\) logged nothing for 15 s, .*\n {2}Details {2}The cause is not proven\.[^]*\n {2}Impact {3}Servers 1, 2, 4 and 5 lost the leader\. All rejoined within 33\.1 s\./,
+      /^ {2}Server 3 \(leader\) logged nothing for 15 s, .*\n {2}Why {5}The cause is not proven\.[^]*\n {2}Impact {2}No writes were possible for 17\.3 s\. Servers 1, 2, 4 and 5 lost the leader\. All rejoined within 33\.1 s\./,
     );
     assert.equal(sections.get('Clock skew'), undefined);
   });
@@ -110,9 +110,7 @@ describe('a correlation far from any incident', () => {
 
   it('states the asked time first, and then an outage that is over', async () => {
     assert.match(
-      (await sectionsOf(join(FIXTURES, '../../../samples/recorded/incident'), '--at', '17:49')).get(
-        'What happened',
-      ) ?? '',
+      (await sectionsOf(join(FIXTURES, 'clocks-off'), '--at', '18:36:12')).get('What happened') ?? '',
       /ZooKeeper had a quorum at this time\..* A period without writes ended/,
     );
   });

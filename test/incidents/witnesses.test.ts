@@ -153,7 +153,7 @@ describe('the problems of several clients', () => {
     assert.deepEqual([problem?.count, more], [1, []]);
     assert.match(
       problem?.words ?? '',
-      /^All 3 clients .* share\. mq1 .* mq2 and mq3 also lost a session\. The cause was the same\./,
+      /^All 3 clients .* share\. mq1 .* mq2 and mq3 also lost a session\. The other clients had the same cause\./,
     );
     assert.match(JSON.stringify(problem?.cause), /rule out a paused leader.*load balancers that they share/);
     const { incident } = await correlate(allCutOff, 'mq2/server.log:5');

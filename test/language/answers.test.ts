@@ -92,8 +92,7 @@ describe('the sample incident in Chinese', () => {
 
 发生了什么
   服务器 8 因丢包与服务器 9 的连接断开。
-  ZooKeeper 未失去 quorum。
-  影响  ~13 s 后，服务器 8 重新加入。
+  影响  ZooKeeper 未失去 quorum。~13 s 后，服务器 8 重新加入。
   leader 为服务器 9。
 
 流量
@@ -101,15 +100,14 @@ describe('the sample incident in Chinese', () => {
   服务器 8 → 服务器 9：丢失，5 次 TCP 重传后仍未收到  (zk-8-node-141/metrics.txt:3156)
 
 按时间顺序
-  +0.016 s  服务器 9  Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out  (服务器 9（leader）等待服务器 8 超时 · zk-9-node-143/zookeeper.log:559)
   +3.029 s  服务器 8  FOLLOWING  (服务器 8 重新加入 · zk-8-node-141/zookeeper.log:429)
   … 另有 1 行 (--all 可列出全部)
 
 此刻
+  服务器 9  zk-9-node-143 · leader    +0.016 s  Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out  (关于服务器 8 · zk-9-node-143/zookeeper.log:559)
   服务器 2  zk-2-node-96 · follower   +0.314 s    (zk-2-node-96/zookeeper.log:322)
   服务器 3  zk-3-node-97 · follower   −0.651 s    (zk-3-node-97/zookeeper.log:310)
   服务器 7  zk-7-node-109 · follower  −5.339 s    (zk-7-node-109/zookeeper.log:301)
-  服务器 9  zk-9-node-143 · leader    +0.017 s  ******* GOODBYE /10.20.0.141:42652 (服务器 8) ********  (zk-9-node-143/zookeeper.log:572)
   … 7 个其他日志 (--all 可列出全部)
 
 处理建议  …

@@ -4,6 +4,7 @@ import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { isAfterStepBack } from '../clocks/doubtfulLines.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { pairsAcrossTimeZones } from './acrossTimeZones.ts';
@@ -45,7 +46,9 @@ export const connectionEndsOf = cachedAsync(async (cluster: Cluster): Promise<Co
     const [dropped] = leaderLines;
     const [lost] = learnerLines;
     const onLeader = dropped && leaderEnd(leaderLines, myid, startsAt(dropped));
-    const onLearner = lost && lost.kind !== 'connect-failed' ? learnerEnd(lost, startsAt(lost)) : undefined;
+    const isLoss = lost !== undefined && lost.kind !== 'connect-failed';
+    const isMisdated = isLoss && (await isAfterStepBack({ ...lost, instant: lost.at }, cluster));
+    const onLearner = isLoss ? (isMisdated ? misdatedEnd : learnerEnd)(lost, startsAt(lost)) : undefined;
     if (onLeader && onLearner) setCoincident({ onLeader, onLearner });
     ends.push(...[onLeader, onLearner].filter((end) => end !== undefined));
   }
@@ -117,6 +120,22 @@ function learnerEnd(line: LinkLine, starts?: Starts): ConnectionEnd {
   if (period) starts?.lost.add(period);
   const opened = period && startOfPeriod(period);
   return { side: 'learner', learner: line.learner, lines: [line], opened, closedAt: line.at };
+}
+
+/** After its clock was set back, only its place in the file shows which connection a learner's line is about. */
+function misdatedEnd(line: LinkLine, starts?: Starts): ConnectionEnd {
+  const last = starts?.periods.findLast(
+    ({ location }) => location?.uri === line.uri && Number(location.line) < line.line,
+  );
+  const period = last && !starts?.lost.has(last) ? last : undefined;
+  if (period) starts?.lost.add(period);
+  return {
+    side: 'learner',
+    learner: line.learner,
+    lines: [line],
+    opened: period && startOfPeriod(period),
+    closedAt: Infinity,
+  };
 }
 
 /** Lists the connections that went on, or ended with their process. They keep their other ends from a wrong pair. */
