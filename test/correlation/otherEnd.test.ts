@@ -44,7 +44,11 @@ describe('the other end of a quorum connection', () => {
     ],
   });
   const steppedBack = ensemble({
-    1: [runs('10:00:59'), losesLeader('10:00:00.500')],
+    1: [
+      ...['10:00:57', '10:00:58', '10:00:59'].map(runs),
+      losesLeader('10:00:00.500'),
+      ...Array.from({ length: 12 }, (_, second) => runs(`10:00:${10 + second}`)),
+    ],
     3: [...JOINS, timesOut('10:01:00.000', 1), goodbye('10:01:00.001', 1)],
   });
   const noAcknowledgement =
