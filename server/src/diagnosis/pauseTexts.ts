@@ -5,12 +5,16 @@ import type { Finding } from './rule.ts';
 
 type Paused = Pick<Finding, 'pause' | 'longerPause'>;
 
+/** Whether a pause may have been longer than the logs show. */
+export const isLowerBound = (pause: ServerPause): boolean =>
+  pause.isLowerBound ?? pause.isUnfinished ?? false;
+
 /** Formats the length of the longest pause or freeze among some findings; empty if there was none. */
 export function longestPause(findings: readonly Paused[], isCompact = false): string {
   const longest = longestOf(findings);
   if (!longest) return '';
   const duration = formatDuration(longest.to - longest.from);
-  if (!longest.isLowerBound) return duration;
+  if (!isLowerBound(longest)) return duration;
   return isCompact ? `≥ ${duration}` : t('at least {0}', duration);
 }
 
@@ -26,7 +30,7 @@ export function upperBoundOfPauses(findings: readonly Paused[]): string {
   const longest = longestOf(findings);
   if (!longest) return '';
   const duration = formatDuration(longest.to - longest.from);
-  if (longest.isLowerBound) return t('{0} or more', duration);
+  if (isLowerBound(longest)) return t('{0} or more', duration);
   return longest.location ? duration : t('about {0}', duration);
 }
 

@@ -109,6 +109,8 @@ export interface ServerPause extends Interval {
   readonly cause: 'gc' | 'process';
   /** True if it may have begun earlier. */
   readonly isLowerBound?: true;
+  /** True if it had not ended when the logs did. */
+  readonly isUnfinished?: true;
   /** True if nothing shows it but the silence of its log, while others timed out. */
   readonly isOnlySilence?: boolean;
   /** The evidence as text: `its log is silent, and server 9 timed out waiting for it`. */

@@ -23,13 +23,14 @@ export const findingsOf = ({ incidents, problems }: IncidentsAnswer): ListedFind
 /** Returns the index of a target in {@link findingsOf}, or -1. */
 export function indexOfTarget(target: PageTarget, answer: IncidentsAnswer): number {
   if (!('began' in target)) return -1;
-  return findingsOf(answer).findIndex(
-    (finding) =>
-      finding.from === target.began &&
-      (target.is === 'problem'
-        ? finding.findingType !== 'incident' && finding.title === target.title
-        : finding.findingType === 'incident' && finding.ensemble === target.ensemble),
-  );
+  const findings = findingsOf(answer);
+  const isOfKind = (finding: ListedFinding): boolean =>
+    target.is === 'problem'
+      ? finding.findingType !== 'incident' && finding.title === target.title
+      : finding.findingType === 'incident' && finding.ensemble === target.ensemble;
+  const index = findings.findIndex((finding) => finding.from === target.began && isOfKind(finding));
+  // After a step of its host's clock, the list has a problem without the time that Correlate knows it by.
+  return index >= 0 ? index : findings.findIndex((finding) => 'undated' in finding && isOfKind(finding));
 }
 
 /** Returns the findings that a page is about, in time order. Other pages have none. */

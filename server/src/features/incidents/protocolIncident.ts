@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import { lateStartOf } from '../../diagnosis/lateStarts.ts';
+import { isLowerBound } from '../../diagnosis/pauseTexts.ts';
 import type { Diagnosed, DiagnosedOutage, Finding } from '../../diagnosis/rule.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { asEvidence, readEvidence, withRole } from '../../facts/evidence.ts';
@@ -143,7 +144,7 @@ function toProtocolOutage(outage: DiagnosedOutage, cluster: Cluster): Outage {
     ...(outage.isOpen && !outage.isEndUnknown && { open: true }),
     ...(pause &&
       outage.isOwnFault && {
-        pause: { ms: Math.round(pause.to - pause.from), ...(pause.isLowerBound && { atLeast: true }) },
+        pause: { ms: Math.round(pause.to - pause.from), ...(isLowerBound(pause) && { atLeast: true }) },
       }),
     how: outage.cause.verbPhrase,
     ...(outage.isOwnFault && { fault: { id, kind, certainty, label } }),

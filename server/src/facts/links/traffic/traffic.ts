@@ -191,7 +191,9 @@ const OUTCOME_WORDS: Readonly<Record<TrafficOutcome, (figures: string) => string
 };
 
 export function directionText({ from, to, outcome, sign, text }: Direction): string {
-  const words = sign === 'missing' ? t('lost or delayed, {0}', text) : OUTCOME_WORDS[outcome](text);
+  // Packets that arrived would not read as lost.
+  const ofOutcome = sign === 'dropped-by-host' ? text : OUTCOME_WORDS[outcome](text);
+  const words = sign === 'missing' ? t('lost or delayed, {0}', text) : ofOutcome;
   return t('{0}: {1}', `${serverName(from)} → ${serverName(to)}`, words);
 }
 
