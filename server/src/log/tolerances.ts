@@ -39,3 +39,6 @@ export const ELECTION_RETRY_MS = 70_000;
 
 /** The start and the end of an incident are uncertain by about this much. */
 export const INCIDENT_TOLERANCE_MS = 5_000;
+
+/** A client with a short timeout may lose its connection this long before the servers' logs show the fault. */
+export const CLIENT_LEAD_MS = 5_000;

@@ -11,6 +11,7 @@ import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import { withCauses } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
+import { CLIENT_LEAD_MS } from '../../log/tolerances.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { AffectedClient, Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -117,13 +118,17 @@ async function findUnlisted(
 }
 
 /** Whether a client's connection timed out while the network failed the server on its own host. */
-function isOnCutOffHost({ client, events: [loss] }: Disruption, { outages, cause }: Incident): boolean {
+function isOnCutOffHost(
+  { client, events: [loss], to: end }: Disruption,
+  { outages, cause }: Incident,
+): boolean {
   return (
     loss?.kind === 'read-timeout' &&
     outages.some(
       ({ node, from, to, fault }, index) =>
         node === client?.host &&
-        from <= loss.at &&
+        from - CLIENT_LEAD_MS <= loss.at &&
+        from <= end &&
         loss.at <= to &&
         (fault ?? index === 0) &&
         mayBeNetworkFault(fault ?? cause),

@@ -2,7 +2,7 @@
 import { presentSentences } from '../../advice/step.ts';
 import { isOfVictim, suddenFaultOf } from '../../diagnosis/onsets.ts';
 import { losesData } from '../../diagnosis/traits.ts';
-import { SAME_EVENT_MS } from '../../log/tolerances.ts';
+import { CLIENT_LEAD_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type {
@@ -86,7 +86,7 @@ export function isCoveredByIncidents(finding: ListedFinding, incidents: readonly
       incident.affectedClients?.some(({ name }) => name === subject),
   );
   const isCovered = (at: number): boolean =>
-    naming.some(({ from, to }) => from - SAME_EVENT_MS <= at && at <= to);
+    naming.some(({ from, to }) => from - CLIENT_LEAD_MS <= at && at <= to);
   return (
     count === occurrenceStarts.length &&
     occurrenceStarts.every(isCovered) &&

@@ -101,7 +101,7 @@ export const connections = [
     ],
     versions: '3.3 and later; includes the session id from 3.9.2',
     meaning:
-      'The client has seen a newer zxid than this server has, so it must try another server. A healthy follower logs this while it lags, and until the first write after an election. If all servers keep refusing, do not restart the client before you have checked their data.',
+      'The client has seen a newer zxid, so it must try another server. A healthy follower logs this while it lags, and until the first write after an election. If all servers keep refusing, check their data before you restart the client.',
     whatToCheck:
       "This server's disk and its connection to the leader, and whether its data directory was replaced.",
     distinctive: true,
