@@ -128,3 +128,15 @@ it('harmless files get no note', async () => {
 
 it("an ensemble's first start is no period without writes", async () =>
   assert.doesNotMatch(await printed(ensemble(), 'correlate', '--at', '10:00:20'), /without writes/));
+
+it('a job that ran without harm shortly before is not named', async () => {
+  const run = (time: string): string => sudo(time, 'heartbeat');
+  const { incidents } = await diagnose({
+    ...ensemble({ 1: [timesOut('10:01:00'), follows('10:01:02')] }),
+    ...syslog('zk-1', [run('10:00:19.500'), run('10:00:49.500')]),
+  });
+  assert.deepEqual(
+    incidents.map(({ precededBy }) => precededBy),
+    [undefined],
+  );
+});

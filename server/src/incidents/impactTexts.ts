@@ -7,6 +7,7 @@ import { peerReportOf } from '../facts/outages/outages.ts';
 import { processIn } from '../facts/roles/inferredRoles.ts';
 import type { Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
+import { isUnknownCause } from '../protocol/causeTraits.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { type Bounds, durationBounds, formatBounds, MIN_NOTICEABLE_MS } from './boundTexts.ts';
@@ -71,6 +72,7 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
             start,
             ...((areWritesStopped ||
               incident.hasBlindPeriod ||
+              mayHaveNoticedLate(incident, cluster) ||
               start === 'latest' ||
               incident.primary.stated !== undefined ||
               (start === 'assumed' && isQuorumUnknown)) && {
@@ -98,6 +100,13 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
     ? { short: t('quorum kept at first'), sentence: t('ZooKeeper kept its quorum at first.') }
     : { short: t('quorum kept'), sentence: keptQuorumText(), writes: 'yes' };
 }
+
+/** Whether the only log is that of a follower that found its connection closed. It may have been frozen until then. */
+const mayHaveNoticedLate = ({ primary }: DiagnosedIncident, cluster: Cluster): boolean =>
+  isUnknownCause(primary.cause) &&
+  primary.lostRole.role === 'following' &&
+  absenceOf(primary, cluster).start === 'exact' &&
+  cluster.servers.filter(({ logs }) => logs.length > 0).length === 1;
 
 /** States that writes were possible throughout. `role` is that of the server that shows it. */
 export const keptQuorumText = (role?: RolePeriod['role']): string =>

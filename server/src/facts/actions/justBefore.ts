@@ -63,10 +63,22 @@ export function actionJustBefore(
   const onTime = actionsAt(onset, actions).filter(
     (action) => !action.isEcho && action.kind !== 'stop' && !onlyReads(action) && !isOwnUnit(action),
   );
+  // The trouble that follows a later run is not that of an earlier one.
+  const ranAgainBy = (action: Action, at: number): boolean =>
+    onTime.some(
+      (later) =>
+        later.host === action.host &&
+        keyOf(later) === keyOf(action) &&
+        action.at < later.at &&
+        later.at <= at + SLACK_MS,
+    );
   const hadTrouble = (action: Action): boolean =>
     onTime.includes(action) ||
     (troubles.get(action.host) ?? []).some(
-      (began) => action.at - TROUBLE.beforeMs <= began && began <= action.at + TROUBLE.afterMs,
+      (began) =>
+        action.at - TROUBLE.beforeMs <= began &&
+        began <= action.at + TROUBLE.afterMs &&
+        !ranAgainBy(action, began),
     );
   const ranHarmlessly = (key: string): boolean =>
     [...actions.byHost.values()].some((ofHost) =>

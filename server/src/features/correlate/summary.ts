@@ -79,7 +79,7 @@ export function stateRows(
   // Beside a finding, a bare "unknown" would seem to doubt it.
   const isBare =
     incident !== undefined && state?.writes === 'unknown' && state.details === '' && !state.clients;
-  const isStated = state?.writes === incident?.verdict?.state?.writes && !state?.resumed;
+  const isStated = (state?.resumed ? 'yes' : state?.writes) === incident?.verdict?.state?.writes;
   return [
     state && !isBare && sentences(!isStated && state.title, state.details),
     !incident && omissions && t('The analysis is incomplete.'),

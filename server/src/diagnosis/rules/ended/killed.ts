@@ -46,10 +46,11 @@ export const killed: Rule = {
     if (end?.how !== 'killed' || end.silentSince !== undefined) return undefined;
     const name = serverName(outage.server);
     const { hasConsole, hasKernelLog } = await collectedFilesOf(outage, cluster);
+    const pod = podOf(outage.server, cluster);
     const missing = [
       !hasConsole && 'zookeeper.out',
       !end.signal && 'hs_err_pid*.log',
-      !hasKernelLog && t('dmesg (or kubectl describe pod)'),
+      !hasKernelLog && (pod ? 'kubectl describe pod' : 'dmesg'),
     ].filter((file) => file !== false);
     const text =
       missing.length > 0 &&
@@ -58,7 +59,6 @@ export const killed: Rule = {
         formatNameList(missing, missing.length),
         name,
       );
-    const pod = podOf(outage.server, cluster);
     const isSlowStop = end.signal?.stop === 'timed-out';
     const findOutWhy: Advice = (deployment, servers) => {
       if (isSlowStop)
