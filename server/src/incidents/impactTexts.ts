@@ -101,11 +101,11 @@ export function quorumImpact(incident: DiagnosedIncident, cluster: Cluster): Imp
     : { short: t('quorum kept'), sentence: keptQuorumText(), writes: 'yes' };
 }
 
-/** Whether the only log is that of a follower that found its connection closed. It may have been frozen until then. */
+/** Whether the only log is that of one server, and shows no cause. That server may have been frozen until it noticed. */
 const mayHaveNoticedLate = ({ primary }: DiagnosedIncident, cluster: Cluster): boolean =>
   isUnknownCause(primary.cause) &&
-  primary.lostRole.role === 'following' &&
-  absenceOf(primary, cluster).start === 'exact' &&
+  cluster.voters > 1 &&
+  absenceOf(primary, cluster).start !== 'estimate' &&
   cluster.servers.filter(({ logs }) => logs.length > 0).length === 1;
 
 /** States that writes were possible throughout. `role` is that of the server that shows it. */

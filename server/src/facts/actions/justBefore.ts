@@ -65,12 +65,9 @@ export function actionJustBefore(
   );
   // The trouble that follows a later run is not that of an earlier one.
   const ranAgainBy = (action: Action, at: number): boolean =>
-    onTime.some(
+    (actions.byHost.get(action.host) ?? []).some(
       (later) =>
-        later.host === action.host &&
-        keyOf(later) === keyOf(action) &&
-        action.at < later.at &&
-        later.at <= at + SLACK_MS,
+        action.at + SAME_ACTION_MS < later.at && later.at <= at + SLACK_MS && keyOf(later) === keyOf(action),
     );
   const hadTrouble = (action: Action): boolean =>
     onTime.includes(action) ||
