@@ -116,16 +116,22 @@ function leaderEnd(lines: readonly LinkLine[], myid: number | undefined, starts?
 }
 
 function learnerEnd(line: LinkLine, starts?: Starts): ConnectionEnd {
-  const period = starts?.periods.findLast(({ from, to }) => from <= line.at && line.at <= to + SAME_EVENT_MS);
+  // A role that was taken after the clock was set back has the time of the last line before that.
+  const period = starts?.periods.findLast(
+    (other) => other.from <= line.at && line.at <= other.to + SAME_EVENT_MS && !isLoggedAfter(other, line),
+  );
   if (period) starts?.lost.add(period);
   const opened = period && startOfPeriod(period);
   return { side: 'learner', learner: line.learner, lines: [line], opened, closedAt: line.at };
 }
 
+const isLoggedAfter = ({ location }: RolePeriod, { uri, line }: LinkLine): boolean =>
+  location?.uri === uri && Number(location.line) > line;
+
 /** After its clock was set back, only its place in the file shows which connection a learner's line is about. */
 function misdatedEnd(line: LinkLine, starts?: Starts): ConnectionEnd {
   const last = starts?.periods.findLast(
-    ({ location }) => location?.uri === line.uri && Number(location.line) < line.line,
+    (other) => other.location?.uri === line.uri && !isLoggedAfter(other, line),
   );
   const period = last && !starts?.lost.has(last) ? last : undefined;
   if (period) starts?.lost.add(period);

@@ -50,9 +50,12 @@ export async function withAffectedClients(
       ...outages.flatMap(({ server, from }) => byOutage.get(`${server.node} ${from}`) ?? []),
     ];
     // Of incidents that overlap, the last one that had begun cost the connection.
+    // Clocks may differ, so a later one counts if there is no other.
     const lostAt = disruption.events[0]?.at ?? disruption.from;
+    const begun = all.filter(({ from }) => from <= disruption.to);
+    const candidates = begun.length > 0 ? begun : all;
     return [
-      ...all.filter(({ from }) => !all.some((later) => from < later.from && later.from <= lostAt)),
+      ...candidates.filter(({ from }) => !all.some((later) => from < later.from && later.from <= lostAt)),
       ...bursts.filter(({ from, to }) => expiredAt !== undefined && from <= expiredAt && expiredAt <= to),
     ];
   };
