@@ -23,6 +23,8 @@ import type { RelatedLine } from './otherEnds.ts';
 export interface UnmarkedCorrelation extends Correlation {
   /** The lines about the pivot's connection or session, the best first. */
   relatedLines?: readonly RelatedLine[];
+  /** The learner's address and port on the pivot's connection. */
+  learnerAddress?: string | undefined;
 }
 
 /** A cause outside the window that is further away would hide what its log recorded at the moment. */
@@ -33,7 +35,7 @@ const MAX_CAUSE_DISTANCE_MS = 60_000;
  * nearest warning in the window, or the nearest record. A copy gets the line of its original.
  */
 export async function withMarks(
-  { relatedLines = [], ...answer }: UnmarkedCorrelation,
+  { relatedLines = [], learnerAddress, ...answer }: UnmarkedCorrelation,
   snapshot: Snapshot,
 ): Promise<Correlation> {
   const { pivot, logs, openLogs } = answer;
@@ -48,7 +50,14 @@ export async function withMarks(
   const listed = new Set(logs.map(({ uri }) => uri));
   const covered = new Set(logs.filter(coversMoment).flatMap(({ set }) => set?.newest ?? []));
   const markAll = (some: readonly LogHits[], copied: readonly RelatedLine[]): Promise<LogHits[]> => {
-    const context = { answer, snapshot, covered, copied, byLog: listsBy(wanted, ({ uri }) => uri) };
+    const context = {
+      answer,
+      snapshot,
+      covered,
+      copied,
+      learnerAddress,
+      byLog: listsBy(wanted, ({ uri }) => uri),
+    };
     return mapConcurrently(some, 1, async (log) => {
       const marked = await markOf(log, context);
       return marked ? merged(log, { marked }) : log;
@@ -86,6 +95,7 @@ interface MarkContext {
   readonly copied: readonly RelatedLine[];
   /** The rotated logs of which a part covers the moment. */
   readonly covered: ReadonlySet<string>;
+  readonly learnerAddress: string | undefined;
 }
 
 async function markOf(log: LogHits, context: MarkContext): Promise<Mark | undefined> {
@@ -94,8 +104,19 @@ async function markOf(log: LogHits, context: MarkContext): Promise<Mark | undefi
   if (!coversMoment(log) || (related && related.rule !== 'cause')) return related;
   const nearest = log.routine?.nearestOther ?? log.nearest;
   return (
-    sessionMark(log, context.answer) ?? related ?? warningMark(log) ?? merged(nearest, { rule: 'nearest' })
+    sessionMark(log, context.answer) ??
+    related ??
+    socketMark(log, context.learnerAddress) ??
+    warningMark(log) ??
+    merged(nearest, { rule: 'nearest' })
   );
+}
+
+/** Marks the first trouble that tcpmon or a capture shows on the pivot's connection. */
+function socketMark({ hits, format }: LogHits, address: string | undefined): Mark | undefined {
+  if (address === undefined || !isDecodedFormat(format)) return undefined;
+  const first = hits.find((hit) => isWarning(hit) && hit.text.split(/[\s,]/).includes(address));
+  return first && merged(first, { rule: 'cause' });
 }
 
 function warningMark({ hits }: LogHits): Mark | undefined {

@@ -27,6 +27,8 @@ export interface OtherEnd {
   readonly lines: readonly RelatedLine[];
   /** For a leader's line about one learner: the myid of that learner. */
   readonly learner?: number | undefined;
+  /** The learner's address and port, if the line is about one connection. */
+  readonly address?: string | undefined;
 }
 
 /** Finds the other end of the quorum or election connection that a server's line is about. */
@@ -45,7 +47,10 @@ export async function otherEndOfConnection(
   const others = own.flatMap((end) => otherEndOf(end, ends) ?? []);
   return {
     lines: others.flatMap((end) => firstLineOf(end, ends) ?? []).map(asOtherEnd),
-    learner: own.length === 1 ? own[0]?.learner : undefined,
+    ...(own.length === 1 && {
+      learner: own[0]?.learner,
+      address: [...own, ...others].flatMap(({ lines }) => lines.flatMap(({ address }) => address ?? []))[0],
+    }),
   };
 }
 

@@ -108,6 +108,7 @@ export async function withWhatHappened(
   return {
     ...withOmissions(explained, omissionNotes(nearbyIncidents, span)),
     relatedLines: [...otherEnd.lines, ...ofSession],
+    learnerAddress: otherEnd.address,
   };
 }
 
