@@ -77,7 +77,7 @@ it('several logs that repeat a problem thousands of times share one note', async
   const { out } = await runCli(['incidents', folder.path, '--zone', 'UTC', '--format', 'json']);
   const notes = (JSON.parse(out) as IncidentsAnswer).notes.filter((note) => note.includes('thousands'));
   assert.equal(notes.length, 1);
-  assert.match(notes[0] ?? '', /^Some messages are too many.* to 2023-10-05 20:40/);
+  assert.match(notes[0] ?? '', /^Some messages repeat thousands of times\..* to 2023-10-05 20:40/);
 });
 
 it('repeated warnings are sampled from the newest log, not from a compressed older one', async () => {

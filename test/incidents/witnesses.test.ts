@@ -157,7 +157,10 @@ describe('the problems of several clients', () => {
     );
     assert.match(JSON.stringify(problem?.cause), /rule out a paused leader.*load balancers that they share/);
     const { incident } = await correlate(allCutOff, 'mq2/server.log:5');
-    assert.match(incident?.words ?? '', /^mq2 .* mq1 and mq3 also lost a session\. The cause was the same\./);
+    assert.match(
+      incident?.words ?? '',
+      /^mq2 .* mq1 and mq3 also lost a session\. The other clients had the same cause\./,
+    );
     assert.deepEqual([incident?.alsoSeen, incident?.listedAs?.began], [[], problem?.from]);
   });
 

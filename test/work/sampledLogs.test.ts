@@ -82,7 +82,7 @@ describe('the row limit', () => {
     const { path } = new LogFolder(
       new Map(days.map((day, age) => [`zookeeper.log.${age + 1}`, flood(day, age)])),
     );
-    const { out, steps } = await countedRun(path, 'incidents', '--zone', 'UTC');
+    const { out, steps } = await countedRun(path, 'incidents', '--zone', 'UTC', '--all');
     return { out, records: steps.get('pass scanLog')?.records ?? NaN };
   };
 

@@ -92,7 +92,3 @@ export function omissionText({ note, span: { from, to } = ALWAYS }: Omission, zo
     ? t('{0} This affects the time after {1}.', note, moment(from))
     : t('{0} This affects {1} to {2}.', note, moment(from), moment(to));
 }
-
-/** One note for all the limits that a flood of messages reaches. */
-export const floodNote = (): string =>
-  t('Some messages are too many, and were read or counted only in part.');

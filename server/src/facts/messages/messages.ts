@@ -1,4 +1,5 @@
 import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';
+import { t } from '#translate';
 import { readOnce } from '../../files/passResults.ts';
 import { itemsBetween } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
@@ -7,7 +8,6 @@ import { isWarning, type LogRecord } from '../../log/record.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Server } from '../cluster.ts';
 import { logsThatMayOverlap } from '../pauses/logSilences.ts';
-import { floodNote } from '../omissions.ts';
 import {
   type JavaException,
   type LogMessage,
@@ -18,7 +18,7 @@ import {
   type ScannedKind,
 } from './logMessage.ts';
 import { newQueryLimit, recordsInSpan, type WantedKinds } from './messagesInBlocks.ts';
-import { spanBefore } from './scannedRows.ts';
+import { samplingNote, spanBefore } from './scannedRows.ts';
 
 export type { JavaException, MessageKind, ScannedKind };
 
@@ -101,7 +101,7 @@ async function findMessages(
       for (const { datedLog, from, to } of sampled)
         if (!span) {
           isSample = true;
-          server.omissions?.add(floodNote(), { from, to });
+          server.omissions?.add(samplingNote(), { from, to });
         } else if (span.from <= to && span.to >= from)
           logsToRead.set(datedLog, [...(logsToRead.get(datedLog) ?? []), name]);
     }
@@ -120,7 +120,7 @@ async function findMessages(
       matches.push(messages?.filter(({ at }) => span.from <= at && at <= span.to) ?? []);
       if (!inSpan?.unread) continue;
       isSample = true;
-      server.omissions?.add(floodNote(), inSpan.unread);
+      server.omissions?.add(longSpanNote(), inSpan.unread);
     }
   const all = matches.flat().sort((a, b) => a.at - b.at || a.line - b.line);
   // A record may have been found twice: in a scan table, and by parsing the log.
@@ -140,6 +140,8 @@ async function newestFirst(logs: readonly DatedLog[], span: Interval): Promise<r
   }
   return [...starts].sort(([, a], [, b]) => b - a).map(([datedLog]) => datedLog);
 }
+
+export const longSpanNote = (): string => t('Some messages were searched only in parts of a long period.');
 
 const isSame = (a: Message, b: Message | undefined): boolean =>
   a.byteOffset === b?.byteOffset && a.uri === b.uri && a.text === b.text;

@@ -8,9 +8,9 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { isServing } from '../cluster.ts';
 import { withoutPortProbes } from '../links/portProbes.ts';
-import { floodNote, type Omissions } from '../omissions.ts';
+import type { Omissions } from '../omissions.ts';
 import { messageOf } from './logMessage.ts';
-import { spanBefore } from './scannedRows.ts';
+import { samplingNote, spanBefore } from './scannedRows.ts';
 import { findTroubles, TROUBLE_KINDS, type TroubleMessage } from './troubleMessage.ts';
 
 /**
@@ -33,7 +33,7 @@ export async function readTroubles(
   let rows = rowsOf(table, TROUBLE_KINDS);
   if (truncation) {
     const sampledSpan = spanBefore(truncation, datedLog);
-    omissions.add(floodNote(), sampledSpan);
+    omissions.add(samplingNote(), sampledSpan);
     const moments = outageStarts(ensemble)
       .filter((at) => at + REACH_MS >= sampledSpan.from && at - REACH_MS <= sampledSpan.to)
       .slice(-MAX_OUTAGES);

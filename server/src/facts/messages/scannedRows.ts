@@ -1,8 +1,9 @@
+import { t } from '#translate';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { instant, type Interval } from '../../log/instant.ts';
 import { type Truncation, truncationOf, rowsOf, type TableRow } from '../../passes/scanTable.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { floodNote, type Omissions } from '../omissions.ts';
+import type { Omissions } from '../omissions.ts';
 import type { ScannedKind } from './logMessage.ts';
 
 /**
@@ -17,7 +18,7 @@ export async function scannedRows(
   const table = (await readOnce(datedLog.log, 'scanLog').catch(() => undefined))?.table;
   if (!table) return [];
   const truncation = truncationOf(table, kinds);
-  if (truncation) omissions?.add(floodNote(), spanBefore(truncation, datedLog));
+  if (truncation) omissions?.add(samplingNote(), spanBefore(truncation, datedLog));
   return rowsOf(table, kinds).filter(({ stamp }) => Number.isFinite(stamp));
 }
 
@@ -37,3 +38,5 @@ export const sampledSpans = (logs: readonly DatedLog[], kind: ScannedKind): Inte
   });
 
 /** The note for a message that has more rows than a table keeps. */
+export const samplingNote = (): string =>
+  t('Some messages repeat thousands of times. Their older lines were only sampled.');

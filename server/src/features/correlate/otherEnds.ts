@@ -171,7 +171,9 @@ export async function linesOfSession(
   disruption: Disruption,
   cluster: Cluster,
 ): Promise<RelatedLine[]> {
-  const { events, end, id } = disruption;
+  const { events, end, id, outcome } = disruption;
+  // kazoo logs no id. If the servers never expired the one that was inferred, that is another client's.
+  if (outcome === 'expired' && !end && events[0]?.library === 'kazoo') return [];
   const errors = nearestFirst(await connectionErrors(disruption, cluster), pivot.instant);
   const onServers = [end, ...errors, refusalOf(disruption)].filter((line) => line !== undefined);
   const failures = events.filter(({ kind }) => FAILURES.has(kind));

@@ -132,11 +132,12 @@ async function incidentsOfEnsemble(
     skipsWarnings || (isBrief && cluster.coverage.isSparse)
       ? { patterns: [], omissions: [] }
       : await findPatterns(cluster, { incidents: described, problems }, { from, to }, control);
-  const omissions = omissionNotes(requested, { from, to }, [
-    ...unreadNotes,
-    ...problemOmissions,
-    ...patternResult.omissions,
-  ]);
+  const omissions = omissionNotes(
+    requested,
+    { from, to },
+    [...unreadNotes, ...problemOmissions, ...patternResult.omissions],
+    isTerse,
+  );
   const otherWarnings = await unusualInExcerpts(cluster, [...described, ...problems], { from, to });
   const counts = {
     isTerse,

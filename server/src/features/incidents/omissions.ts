@@ -1,8 +1,11 @@
+import { t } from '#translate';
 import type { Cluster } from '../../facts/cluster.ts';
+import { longSpanNote } from '../../facts/messages/messages.ts';
+import { newestPartNote } from '../../facts/messages/repeatedWarnings.ts';
+import { samplingNote } from '../../facts/messages/scannedRows.ts';
 import { enclosingSpan, type Omission, omissionText } from '../../facts/omissions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import type { Interval } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
@@ -12,18 +15,29 @@ type Notes = Pick<IncidentsAnswer, 'omissions' | 'notes'>;
 /**
  * Describes the data that a limit or a damaged file kept out of the analysis of a span. `extraOmissions` are
  * those that apply only to the current answer.
+ * With `isTerse`, the limits that a flood of messages reached share a note.
  */
 export function omissionNotes(
   { cluster, omissions }: ClusterIncidents,
   span: { readonly from: number; readonly to: number },
   extraOmissions: readonly Omission[] = [],
+  isTerse = false,
 ): string[] {
   const all = [...omissions, ...cluster.omissions.within(span), ...extraOmissions];
-  const merged = [...listsBy(all, ({ note }) => note)].flatMap(([note, same]) => {
-    const spans = same.flatMap(({ span: own }) => own ?? []);
-    return spans.length === same.length ? { note, span: enclosingSpan(spans) } : same;
-  });
-  return merged.map((omission) => omissionText(omission, mostCommonZone(cluster.ensemble)));
+  return (isTerse ? withOneFloodNote(all) : all).map((omission) =>
+    omissionText(omission, mostCommonZone(cluster.ensemble)),
+  );
+}
+
+function withOneFloodNote(all: readonly Omission[]): readonly Omission[] {
+  const floodNotes = new Set([samplingNote(), longSpanNote(), newestPartNote()]);
+  const spans = all.flatMap(({ note, span }) => (floodNotes.has(note) && span) || []);
+  if (spans.length < 2) return all;
+  const note = t('Some messages are too many, and were read or counted only in part.');
+  return [
+    { note, span: enclosingSpan(spans) },
+    ...all.filter((other) => !floodNotes.has(other.note) || !other.span),
+  ];
 }
 
 /**

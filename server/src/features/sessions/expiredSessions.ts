@@ -169,6 +169,7 @@ export async function disruptionProblems(
       cause,
       lines,
       beganBy,
+      clients,
       ...described
     } = await describeLast(occasions, isTruncated, cluster);
     const overlaps = await mapConcurrently(occasion, 1, (member) => ephemeralOverlapText(member, cluster));
@@ -203,6 +204,7 @@ export async function disruptionProblems(
       count,
       ...(isTruncated && { atLeast: true as const }),
       cause,
+      ...(clients && { clients }),
       ...(clientImpact.length > 0 && { clientImpact }),
       harm: heldTwice ? 'clients' : ownHarm,
       ...describedBy([...statements, ...asStatements('impact', ...furtherImpact)]),
