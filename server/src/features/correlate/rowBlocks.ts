@@ -78,7 +78,7 @@ export function lineBlocks(
 
 /** The heading says so if the time zone of the asked line is assumed. */
 const isZoneOfPivot = ({ zone }: LogHits, { pivot }: Correlation): boolean =>
-  pivot.zone.assumed === true && pivot.zone.name === zone.name;
+  pivot.zone.assumed && pivot.zone.name === zone.name;
 
 /** Lays out one row for each server and open log, the other end first, and names the folded logs that could not be searched. */
 export function serverBlocks(

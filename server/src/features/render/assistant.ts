@@ -1,4 +1,3 @@
-import { sentences } from '../../advice/step.ts';
 import type { Step } from '../../protocol/incidents.ts';
 import { stepText } from '../../protocol/steps.ts';
 import { truncated } from '../../protocol/truncated.ts';

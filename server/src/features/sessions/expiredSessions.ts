@@ -296,7 +296,7 @@ async function describeLast(
   });
   const hasCauses = causes.length > 0 && seen.length === 0;
   const ofLast = withRoleChanged(shared.statements, 'headline', 'detail').map(
-    ({ isBrief: _, ...statement }) => statement,
+    ({ role, text, isRedundant }) => ({ role, text, ...(isRedundant && { isRedundant }) }),
   );
   const all = [...withHeadline(opening, 0), ...ofLast, ...extent];
   const statements = [
