@@ -131,7 +131,7 @@ function isOnCutOffHost(
       ({ node, from, to, fault }, index) =>
         node === client?.host &&
         from - CLIENT_LEAD_MS <= loss.at &&
-        from <= end &&
+        from <= Math.max(loss.at, end) &&
         loss.at <= to &&
         (fault ?? index === 0) &&
         mayBeNetworkFault(fault ?? cause),
