@@ -144,7 +144,7 @@ describe('reading a collection', () => {
       'b.tar.gz': Buffer.concat([Buffer.from('Welcome\n'), whole]),
       'c.tar.gz': whole,
     };
-    assert.match(await answer(files, 'incidents'), /a\.tar\.gz: not read[^]*b\.tar\.gz: not read/);
+    assert.match(await answer(files, 'incidents'), /a\.tar\.gz, b\.tar\.gz: not read/);
   });
 
   it('lists our own visit as no change', async () => {
