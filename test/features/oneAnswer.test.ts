@@ -1,7 +1,7 @@
 // One fault gets one finding, and each part of its block says one thing.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { diagnose, ensemble, type Files, follows, starts } from '../support/diagnosis.ts';
+import { diagnose, ensemble, type Files, follows, runs, starts } from '../support/diagnosis.ts';
 import { sudo, syslog } from '../support/hostLogs.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
@@ -56,15 +56,24 @@ describe("a client's lost connection", () => {
       (time) =>
         `${time} WARN FileTxnLog: fsync-ing the write ahead log in SyncThread:2 took 2900ms which will adversely effect operation latency.`,
     );
-    const client = kazoo('app', [
-      ...first,
-      dropped('10:02:00,000'),
-      connecting('10:02:00,010', 3),
-      dropped('10:02:02,010'),
-      connecting('10:02:07,000', 1),
-      connected('10:02:07,020'),
-    ]);
-    assert.doesNotMatch(await printed({ ...ensemble({ 2: fsyncs }), ...CONFIG, ...client }), /cut off/);
+    const session = '0x100007a1b2c0001';
+    const client = {
+      'app/app.log': [
+        `10:00:10,000 INFO Session establishment complete on server 10.0.0.1/10.0.0.1:2181, sessionid = ${session}, negotiated timeout = 6000`,
+        `10:02:00,000 WARN Client session timed out, have not heard from server in 4001ms for sessionid ${session}`,
+        '10:02:00,100 INFO Opening socket connection to server 10.0.0.3/10.0.0.3:2181. Will not attempt to authenticate using SASL (unknown error)',
+        `10:02:02,100 WARN Client session timed out, have not heard from server in 2000ms for sessionid ${session}`,
+      ]
+        .map(
+          (line) =>
+            `2026-03-02 ${line.replace(/INFO|WARN/, '$& [main-SendThread] org.apache.zookeeper.ClientCnxn:')}\n`,
+        )
+        .join(''),
+    };
+    const answerWith = (lines: readonly string[]): Promise<string> =>
+      printed({ ...ensemble({ 2: lines }), ...CONFIG, ...client });
+    assert.match(await answerWith([runs('10:02:00')]), /cut off from the servers/);
+    assert.doesNotMatch(await answerWith(fsyncs), /cut off/);
   });
 });
 

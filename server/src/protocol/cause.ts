@@ -86,7 +86,7 @@ export interface Step {
    */
   command?: string;
   risk?: Risk;
-  /** Set on the step whose script collects evidence of the next occurrence. It is shown once, at the end. */
+  /** Set on the step that captures the next occurrence. It is shown once, at the end. */
   forNextTime?: true;
   /** For a step that asks for the unusual lines: its words without the command, to be shown as a link. */
   linkToUnusual?: string;
