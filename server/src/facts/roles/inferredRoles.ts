@@ -156,9 +156,15 @@ class RoleInference {
     }
     this.#searchRound = undefined;
     if (vote) this.#addMissedEpoch(observation, service);
-    // A leader that drops it as a follower does not show that it was still the leader itself.
-    else if (how !== 'ended' && !(service.role === 'leading' && periodAt(reporter, at)?.role === 'leading'))
+    if (vote || how === 'ended') return;
+    if (service.role !== 'leading' || periodAt(reporter, at)?.role !== 'leading') {
       service.knownUntil = observation.doubtfulFrom ?? at;
+      return;
+    }
+    // A leader drops only a follower, so that server's own term had ended unseen.
+    const { location } = observation;
+    const following = this.#begin({ at: shift(at, -1), role: 'following', reporter, location });
+    Object.assign(following, { servingFrom: following.from, startBound: 'latest' });
   }
 
   /** Extends an outage to a further sign of absence. A new period begins if the state of the process changed. */
