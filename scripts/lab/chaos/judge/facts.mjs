@@ -63,12 +63,6 @@ export const absent = (text) => ({ verdict: 'absent', text });
 /** The lab's name for a server, also if the answer knows only its id. @param {{ node?: string, myid?: number }} server */
 export const nameOf = ({ node = '', myid }) => (/^zk\d$/.test(node) ? node : `zk${myid}`);
 
-/** The servers that a sentence names, as in `servers 1, 2 and 3`. @param {string} words */
-export const serversIn = (words) =>
-  [...words.matchAll(/\bservers? \d(?:(?:, | and )\d)*|\bzk\d/gi)].flatMap(([list]) =>
-    list.match(/\d/g).map((id) => `zk${id}`),
-  );
-
 /** When `srvr` showed no mode. @param {Truth} truth @param {string} name @returns {Span[]} */
 export function withoutMode({ modeChanges, end }, name) {
   const changes = modeChanges[name] ?? [];

@@ -1,13 +1,13 @@
 // Judges the advice for an incident that lasts: it names every server that is out, and its test fails until the repair.
-import { absent, check, isOutAtEnd, nameOf, overlaps, serversIn } from './facts.mjs';
+import { absent, check, isOutAtEnd, nameOf, overlaps } from './facts.mjs';
 import { openOutages } from './outages.mjs';
 
-/** @param {{ words: string, servers?: object[] }} step */
-const serversOf = ({ words, servers = [] }) => [...serversIn(words), ...servers.map(nameOf)];
+/** @param {{ servers?: object[] }} step */
+const serversOf = ({ servers = [] }) => servers.map(nameOf);
 
 /** Whether a step's test passes when the logs are collected, or undefined if the truth cannot tell. */
 function passesAlready(step, truth) {
-  const named = (step.servers ?? []).map(nameOf);
+  const named = serversOf(step);
   if (named.length === 0 || !step.verifies) return undefined;
   if (step.verifies === 'serving') return !named.some((name) => isOutAtEnd(truth, name));
   return !truth.faults.some(
