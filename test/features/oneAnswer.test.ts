@@ -149,3 +149,20 @@ it('a job that ran without harm shortly before is not named', async () => {
     [undefined],
   );
 });
+
+describe('several findings that ask for logs', () => {
+  const files = {
+    ...ensemble({
+      1: [timesOut('10:01:00'), follows('10:01:02')],
+      2: [runs('10:04:50'), starts('10:05:00'), follows('10:05:02')],
+    }),
+    ...CONFIG,
+  };
+  const commandsIn = (text: string): number => text.split('log-lens collect').length - 1;
+
+  it('have one command that collects more logs', async () =>
+    assert.equal(commandsIn(await printed(files)), 1));
+
+  it('each have it with --all', async () =>
+    assert.equal(commandsIn(await printed(files, 'incidents', '--all')), 2));
+});

@@ -17,7 +17,13 @@ import { maskedNote } from '../../server/src/features/render/secrets.ts';
 import { wholeStory } from '../../server/src/features/render/storyFields.ts';
 import { asText } from '../../server/src/features/render/text.ts';
 import { reportPageOf, reportTicketOf } from '../../server/src/features/report/page.ts';
-import { asBrief, asStatements, describedBy, withHeadline } from '../../server/src/incidents/statements.ts';
+import {
+  asBrief,
+  asStatements,
+  describedBy,
+  ofCause,
+  withHeadline,
+} from '../../server/src/incidents/statements.ts';
 import type { Description } from '../../server/src/protocol/statements.ts';
 import { serverCountText } from '../../server/src/protocol/index.ts';
 import type {
@@ -178,10 +184,11 @@ describe('incidents in a terminal', () => {
   });
 
   it('list other causes under "Also", except those that the description names', () => {
-    const alsoSeen = [{ ...cause, words: 'was restarted' }, cause];
+    const alsoSeen = [{ ...cause, id: 'ended/restarted', words: 'was restarted' }, cause];
+    const statements = ofCause(cause, incident.statements);
     assert.match(
-      textOf({ incidents: [{ ...incident, alsoSeen }] }),
-      /\n {4}Also {8}server 1: was restarted\n {4}Impact/,
+      textOf({ incidents: [{ ...incident, alsoSeen, statements }] }),
+      /\n {4}Also {8}Server 1: was restarted\n {4}Impact/,
     );
   });
 

@@ -54,7 +54,7 @@ function withCollectCommand(
     : `${hostsArg(serversOf(members), cluster)} --sudo`;
   const since = from ? ` --since ${new Date(from).toISOString().slice(0, 10)}` : '';
   const command = `log-lens collect ${source}${since} --output more-logs`;
-  return steps.map((step) => (step === first ? { ...step, command } : step));
+  return steps.map((step) => (step === first ? { ...step, command, collectsLogs: true } : step));
 }
 
 /** Lists the hosts of some servers. It is a placeholder unless they are the whole ensemble, each at its own address. */
@@ -74,6 +74,8 @@ function toProtocolStep(
     forNextTime,
     linkToUnusual,
     asksWhatRan,
+    collectsLogs,
+    isHidden,
     suspect,
     isServingCheck,
     isPortCheck,
@@ -89,6 +91,8 @@ function toProtocolStep(
     ...(forNextTime && { forNextTime }),
     ...(linkToUnusual && { linkToUnusual }),
     ...(asksWhatRan && { asksWhatRan }),
+    ...(collectsLogs && { collectsLogs }),
+    ...(isHidden && { isHidden }),
     ...(suspect && { suspect }),
     ...(isServingCheck && { verifies: 'serving' }),
     ...(isPortCheck && { verifies: 'connection' }),

@@ -2,10 +2,10 @@ import { t } from '#translate';
 import type { Server } from '../facts/cluster.ts';
 import { formatTargets } from './deployment.ts';
 import { checkServing, sendSrvr } from './restart.ts';
-import { type Advice, flatSteps } from './step.ts';
+import { type Advice, type AdviceStep, flatSteps } from './step.ts';
 
 /** The `fix` of a repaired fault that has no other advice. It is only for JSON, and no output shows it. */
-export const nothingToDo = (): string => t('This fault needs no further repair.');
+const nothingToDo = (): AdviceStep => ({ text: t('This fault needs no further repair.'), isHidden: true });
 
 /**
  * Builds the advice for a fault that, according to the logs, has already been repaired. `stillOut` are the

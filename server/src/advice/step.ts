@@ -29,6 +29,8 @@ export interface AdviceStep {
   readonly needsNewLogs?: true;
   /** Set if the step asks for files that `log-lens collect` fetches. The first such step gets that command. */
   readonly asksForLogs?: true;
+  /** Set on the step that got that command. */
+  readonly collectsLogs?: true;
   /** Whether the step starts or restarts its servers. */
   readonly isStart?: boolean;
   /** Set if the command starts, stops or restarts the servers. Containers then get one of Docker. */
@@ -55,6 +57,8 @@ export interface AdviceStep {
   readonly asksWhatRan?: true;
   /** Set if the step only says that nothing is to be done. */
   readonly isNothingToDo?: true;
+  /** Set if the step is only for the JSON. */
+  readonly isHidden?: true;
   /** The suspected cause that the step looks into. */
   readonly suspect?: Suspect;
   /** The servers on which to perform the step, in this order. */

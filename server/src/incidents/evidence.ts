@@ -33,7 +33,7 @@ import { mapConcurrently } from '../reading/promises.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import { type RolePeriod, servingSince } from '../workspace/nodes/roles.ts';
 import type { DiagnosedIncident } from './classify.ts';
-import { failedElection } from './incidentTexts.ts';
+import { failedElection } from './joinFailureTexts.ts';
 import { mainCauseOf } from './mainCause.ts';
 
 /** The maximum number of evidence lines for one incident. */

@@ -143,7 +143,10 @@ export function recoveryImpact(
   const unfinished = unfinishedImpact(incident, subject, cluster);
   if (unfinished) return unfinished;
   if (kind === 'flapping') return flappingImpact(incident, subject, cluster);
-  const bounds = durationBounds(incident, cluster);
+  const known = durationBounds(incident, cluster);
+  const isOnlyObserved = primary.server.logs.length === 0 && known.start === 'exact';
+  const mayBeLonger = isOnlyObserved && mayHaveNoticedLate(incident, cluster);
+  const bounds = mayBeLonger ? { ...known, atMostMs: Infinity } : known;
   const duration = formatBounds(bounds);
   if (primary.silentSince !== undefined && !primary.cause.pause && subject !== undefined)
     return {

@@ -1,26 +1,22 @@
 import { t } from '#translate';
-import { presentSentences, sentences, type Sentences } from '../advice/step.ts';
+import { presentSentences, type Sentences } from '../advice/step.ts';
 import { lateStartText } from '../diagnosis/lateStarts.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
-import { isNetworkFault, mayBeNetworkFault } from '../diagnosis/traits.ts';
+import { isNetworkFault } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
-import { longestElection } from '../facts/outages/elections.ts';
-import { failedStartText, exitFailureDuring, lastFailure } from '../facts/outages/failedStarts.ts';
+import { lastFailure } from '../facts/outages/failedStarts.ts';
 import { isOnlyGcLogs } from '../facts/pauses/gcOnlyServers.ts';
-import { periodsBegunIn } from '../facts/roles/periods.ts';
 import { writerText } from '../facts/storage/writes.ts';
-import type { Interval } from '../log/instant.ts';
-import { only } from '../log/listsBy.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
-import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Statement } from '../protocol/statements.ts';
 import type { Title } from '../protocol/title.ts';
 import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
 import { dropoutSentences, isPlainDropout } from './dropoutTexts.ts';
 import { type Impact, quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
+import { exitDuringOutageText, joinFailureOf, otherFaultStatements } from './joinFailureTexts.ts';
 import { lostQuorumHeadline } from './lostQuorum.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
 import { laterFailureText } from './rollouts.ts';
@@ -39,6 +35,7 @@ import {
   asFurtherFaults,
   asRedundant,
   asStatements,
+  ofCause,
   withHeadline,
   withRoleChanged,
 } from './statements.ts';
@@ -79,16 +76,16 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   const { isSparse } = cluster.coverage;
   const [first, ...details] = openingStatements(incident, similar) as [Statement, ...Statement[]];
   const ofQuorum = kind === 'quorum-lost' ? lostQuorumHeadline(first.text, incident, cluster) : undefined;
-  const joinFailure = joinFailureText(incident);
-  const election = failedElection(incident);
+  const { statements: joinFailure, election } = joinFailureOf(incident);
   const statements = [
-    { ...first, text: ofQuorum ?? first.text },
+    { ...first, text: ofQuorum ?? first.text, causeId: cause.id },
     ...details,
     ...asStatements('remark', cause.remark),
     ...asBrief(causes),
     ...asStatements('impact', ...effects),
     ...(ofQuorum ? [] : alreadyOutStatements(incident)),
-    ...asFurtherFaults(undefined, joinFailure, exitDuringOutageText(incident)),
+    ...joinFailure,
+    ...asFurtherFaults(undefined, exitDuringOutageText(incident)),
     ...repairStatements(incident, recovery),
     ...otherFaultStatements(incident),
     ...asStatements('impact', primary.isStartUnknown && t('The outage began before the logs start.')),
@@ -104,10 +101,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
   return {
     ...(primary.lostRole.role === 'leading' && { firstWasLeader: true }),
     statements,
-    ...(election &&
-      joinFailure === electionText(incident) && {
-        failedElectionMs: Math.round(election.to - election.from),
-      }),
+    ...(election && { failedElectionMs: Math.round(election.to - election.from) }),
     ...titleOf(incident, similar),
     ...(cause === primary.cause && isPlainDropout(incident) && { plainDropout: true }),
     ...(recovery.duration && { duration: recovery.duration }),
@@ -183,13 +177,11 @@ function openingStatements(incident: DiagnosedIncident, similar: readonly Diagno
       t('{0} {1}.', capitalised(formatServerList(stuck.servers)), stuck.verbPhrase),
       cause.detail,
     ];
+    const trigger = !isStated && t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase);
     return [
       ...withHeadline(opening, 1),
-      ...asFurtherFaults(
-        primary.from,
-        !isStated && t('Before that, {0} {1}.', uncapitalised(subjectText), verbPhrase),
-        lateStartText(outage),
-      ),
+      ...ofCause(primary.cause, asFurtherFaults(primary.from, trigger)),
+      ...asFurtherFaults(primary.from, lateStartText(outage)),
     ];
   }
   // The first sentence about flapping gives only a count.
@@ -241,57 +233,6 @@ function openingStatements(incident: DiagnosedIncident, similar: readonly Diagno
   );
 }
 
-/** Says why the primary outage's server could not rejoin, unless that is the main cause. */
-function joinFailureText(incident: DiagnosedIncident): string | undefined {
-  const { primary } = incident;
-  const { cause } = mainCauseOf(incident);
-  if (cause === primary.joinFailure || (incident.kind === 'not-joined' && !cause.isSymptom)) return undefined;
-  if (primary.joinFailure && !primary.joinFailure.isSymptom)
-    return sentences(
-      t('Then {0} {1}.', serverName(primary.server), primary.joinFailure.verbPhrase),
-      primary.joinFailure.repair?.text,
-    );
-  if (incident.kind === 'not-joined' && cause.detail !== undefined) return undefined;
-  // A symptom did not prolong an outage that ended soon after its only start.
-  const start = only(periodsBegunIn(primary.server, 'starting', primary));
-  const isPrompt =
-    start &&
-    !primary.isOpen &&
-    primary.nextRole.role === 'down' &&
-    primary.to - start.from < primary.server.timeoutMs;
-  return (
-    (isPrompt ? undefined : primary.joinFailure?.detail) ?? failedStartText(primary) ?? electionText(incident)
-  );
-}
-
-/** Finds a long election in which a restarted server found no leader, although the others had one. */
-export function failedElection({
-  primary,
-  kind,
-  noWritesMs,
-  isQuorumUnknown,
-}: DiagnosedIncident): Interval | undefined {
-  if (mayBeNetworkFault(primary.cause) || isQuorumUnknown || kind === 'not-joined') return undefined;
-  const election = primary.cause.longerPause ? undefined : longestElection(primary);
-  return election?.isLogged && election.to - election.from >= noWritesMs + 2 * primary.server.timeoutMs
-    ? election
-    : undefined;
-}
-
-/**
- * Describes the separate faults of other servers, which neither the main cause nor `joinFailureText` covers.
- */
-const otherFaultStatements = (incident: DiagnosedIncident): Statement[] =>
-  mainCauseOf(incident).otherFaults.flatMap(({ server, joinFailure, from }) =>
-    joinFailure && server !== incident.primary.server
-      ? asFurtherFaults(
-          from,
-          t('{0} {1}.', capitalised(serverName(server)), joinFailure.verbPhrase),
-          joinFailure.repair?.text,
-        )
-      : [],
-  );
-
 function restartSeriesTexts(
   incident: DiagnosedIncident,
   restarts: readonly GroupedIncident[],
@@ -308,7 +249,7 @@ function restartSeriesTexts(
   const label =
     fault?.label ??
     (incident.kind === 'rolling-restart' ? t('Rolling restart') : t('Maintenance (probably)'));
-  const failures = restarts.map((step) => joinFailureText({ ...incident, ...step }));
+  const failures = restarts.flatMap((step) => joinFailureOf({ ...incident, ...step }).statements);
   return {
     statements: [
       ...withRoleChanged(withHeadline(incident.work ?? []), 'detail', 'also'),
@@ -321,7 +262,7 @@ function restartSeriesTexts(
         incident.hasBlindPeriod &&
           t("The former pods' logs are gone, so outages during the rollout may be missing."),
       ),
-      ...asFurtherFaults(undefined, ...failures),
+      ...failures,
     ],
     ...titleWithServers(label, fault?.servers ?? servers),
     ...effectFields(quorum?.short, recovery?.short ?? t('took {0}', duration)),
@@ -332,25 +273,6 @@ function restartSeriesTexts(
 export function effectFields(...all: Sentences): Pick<Incident, 'effect' | 'shortEffect'> {
   const parts = presentSentences(all);
   return { effect: parts.join(' · '), shortEffect: parts.slice(0, 2).join(t(', ')) };
-}
-
-function electionText(incident: DiagnosedIncident): string | undefined {
-  const election = failedElection(incident);
-  const name = capitalised(serverName(incident.primary.server));
-  return (
-    election &&
-    t('{0} was running, but found no leader for {1}.', name, formatDuration(election.to - election.from))
-  );
-}
-
-/** Names the first server whose process exited while it was unavailable for another reason. */
-function exitDuringOutageText({ outages }: DiagnosedIncident): string | undefined {
-  for (const outage of outages) {
-    const why = exitFailureDuring(outage)?.text.replace(/\.$/, '');
-    if (why !== undefined)
-      return t('{0} exited during the outage: {1}.', capitalised(serverName(outage.server)), quoteLog(why));
-  }
-  return undefined;
 }
 
 /** Returns the outages of other servers that had the same kind of fault as the primary outage. */

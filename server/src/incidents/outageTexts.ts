@@ -9,7 +9,7 @@ import { periodBegunBy, periodsBegunIn } from '../facts/roles/periods.ts';
 import { listsBy } from '../log/listsBy.ts';
 import type { Statement } from '../protocol/statements.ts';
 import type { DiagnosedIncident } from './classify.ts';
-import { asFurtherFaults } from './statements.ts';
+import { asFurtherFaults, ofCause } from './statements.ts';
 
 export function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly DiagnosedOutage[] = []): string {
   const findings = [cause, ...similar.map((other) => other.cause)];
@@ -63,7 +63,7 @@ export function otherServerSentences(
             t('{0} dropped out {1} times.', name, later.length + 1),
             t('The first time, it {0}.', verbPhraseOf(outage)),
           );
-    return asFurtherFaults(outage.from, text);
+    return ofCause(outage.cause, asFurtherFaults(outage.from, text));
   });
   const stalled = incident.stalledServers?.filter((server) => !atFault.has(server)) ?? [];
   if (stalled.length > 0)

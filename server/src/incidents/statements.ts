@@ -25,6 +25,10 @@ export const withHeadline = (texts: Sentences, briefCount = Infinity): Statement
 export const asFurtherFaults = (at: number | undefined, ...texts: Sentences): Statement[] =>
   presentSentences(texts).map((text) => ({ role: 'also', text, ...(at !== undefined && { at }) }));
 
+/** Notes which cause some statements state. */
+export const ofCause = ({ id }: { readonly id: string }, statements: readonly Statement[]): Statement[] =>
+  statements.map((statement) => ({ ...statement, causeId: id }));
+
 export const asRedundant = (statements: readonly Statement[]): Statement[] =>
   statements.map((statement) => ({ ...statement, isRedundant: true }));
 

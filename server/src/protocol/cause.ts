@@ -92,6 +92,10 @@ export interface Step {
   linkToUnusual?: string;
   /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
   asksWhatRan?: true;
+  /** Set if the step asks for logs, and its command is the one that collects them. Not part of the terminal's JSON. */
+  collectsLogs?: true;
+  /** Set on the step which says that nothing is to be done. Only the JSON has that step, without this field. */
+  isHidden?: true;
   /** Set on a final check: that its servers are serving, or can connect to a peer. */
   verifies?: 'serving' | 'connection';
   /** Set if the step checks an action that can cause the fault. Not part of the terminal's JSON. */

@@ -20,12 +20,17 @@ export type StatementRole =
   | 'remark'
   | 'impact';
 
-/** A sentence about a finding. It is worded where the finding is made, and views choose it by its role. */
+/**
+ * A sentence about a finding. It is worded where the finding is made. Views choose it by its role, and never search,
+ * cut or reword it. An adjustment after the diagnosis changes a statement by its role, or sets a field.
+ */
 export interface Statement {
   readonly role: StatementRole;
   readonly text: string;
   /** For a further fault: when it began, if that is known. */
   readonly at?: number;
+  /** The id of the cause that it states, if it is an incident's. */
+  readonly causeId?: string;
   /** Present if another part of the finding's block says the same. Only the finding's `words` then have it. */
   readonly isRedundant?: true;
   /** Present if a summary has it too. */

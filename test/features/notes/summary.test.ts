@@ -58,7 +58,7 @@ describe('the summary of notes', () => {
     Evidence | 2024-03-02 09:00:00 | server 2 lost the connection to the leader: Exception when
                                      following the leader | (PLACE)
     What to do | Add the complete server log and the GC log of server 2 and of the leader.
-                $ log-lens collect HOSTS --sudo --since 2024-03-02 --output more-logs
+                $ log-lens collect HOSTS --sudo --since 2024-03-01 --output more-logs
 
 #3 | 2024-03-03 10:00:00 | Server 3 dropped out.
 #1 | 2024-03-01 08:00:00 | Server 1 dropped out.

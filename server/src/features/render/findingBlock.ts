@@ -25,8 +25,8 @@ import {
   headlineOf,
   impactField,
   stoppedWritesText,
-  undescribedFaults,
   whyField,
+  withOtherCauses,
 } from './statementFields.ts';
 import {
   beforeQuotes,
@@ -71,7 +71,7 @@ export function findingBlock(group: FindingGroup, outputStyle: OutputStyle, numb
     headline,
     fields: [
       ...whyField(statements),
-      ...alsoField(statements, style, recurrence ? [] : undescribedFaults(example, statements)),
+      ...alsoField(recurrence ? statements : withOtherCauses(example, statements), style),
       ...whenField(group, style, numberOf),
       ...impactField(statements, example.findingType !== 'incident' || example.open),
       ...clues,

@@ -1,7 +1,9 @@
 // Puts the statements of a finding in their places: the headline, Why, Also and Impact.
 import { t } from '#translate';
 import { sentences } from '../../advice/step.ts';
-import { isOnlyProcessEnd } from '../../diagnosis/traits.ts';
+import { isAggravating, isOnlyProcessEnd } from '../../diagnosis/traits.ts';
+import { capitalised } from '../../facts/names.ts';
+import { asFurtherFaults } from '../../incidents/statements.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { isStopOrKill } from '../../protocol/causeTraits.ts';
 import type { Finding, IncidentCause } from '../../protocol/incidents.ts';
@@ -21,11 +23,7 @@ export function whyField(statements: readonly Statement[]): LabelledField[] {
 }
 
 /** Gives each further fault a row, with its time if that is known. */
-export function alsoField(
-  statements: readonly Statement[],
-  { time }: OutputStyle,
-  undescribed: readonly string[] = [],
-): LabelledField[] {
+export function alsoField(statements: readonly Statement[], { time }: OutputStyle): LabelledField[] {
   const faults = statements.filter(({ role }) => role === 'also');
   const dated = [...listsBy(faults, ({ at }) => at)].flatMap(([at, same]) =>
     at === undefined ? [] : { at, text: sentences(...textsIn(same, 'also')) },
@@ -33,25 +31,26 @@ export function alsoField(
   return listField(t('Also'), [
     ...dated.sort((a, b) => a.at - b.at).map(({ at, text }) => `${toSecond(time(at))}  ${text}`),
     ...faults.flatMap(({ at, text }) => (at === undefined ? text : [])),
-    ...undescribed,
   ]);
 }
 
-/** Lists the other causes of an incident that none of its statements describes. */
-export function undescribedFaults(finding: Finding, statements = finding.statements): string[] {
-  if (finding.findingType === 'problem') return [];
-  const words = sentences(...statements.map(({ text }) => text));
-  const isDescribed = (other: IncidentCause): boolean =>
+/** Adds the other causes of an incident that none of some statements states. */
+export function withOtherCauses(finding: Finding, statements = finding.statements): readonly Statement[] {
+  if (finding.findingType === 'problem') return statements;
+  const hasRemark = finding.statements.some(({ role }) => role === 'remark');
+  const isStated = (other: IncidentCause): boolean =>
     (isStopOrKill(other) && isOnlyProcessEnd(other)) ||
-    words.includes(other.words) ||
-    finding.outages.some(
-      (outage) => other.at && isSameLine(other.at, outage.at) && words.includes(outage.how),
+    (hasRemark && isAggravating(other)) ||
+    statements.some(({ causeId }) => causeId === other.id);
+  const others = finding.alsoSeen
+    .filter((other) => !isStated(other))
+    .flatMap(({ servers, words, at }) =>
+      asFurtherFaults(
+        finding.lines.find((line) => isSameLine(line, at) && !line.undated)?.instant,
+        servers.length === 0 ? words : t('{0}: {1}', capitalised(serverList(servers)), words),
+      ),
     );
-  return finding.alsoSeen
-    .filter((cause) => !isDescribed(cause))
-    .map(({ servers, words: description }) =>
-      servers.length === 0 ? description : t('{0}: {1}', serverList(servers), description),
-    );
+  return [...statements, ...others];
 }
 
 /** Begins with the servers if one `isStillOut`, and otherwise with the writes. The clients come last. */

@@ -5,7 +5,7 @@ import type { SessionDisruption } from '../../protocol/session.ts';
 import type { Entry, OutputBlock } from './blocks.ts';
 import { repeatsField, trafficGapField } from './findingBlock.ts';
 import { adviceField, adviceFields, type OutputStyle } from './incidentBlocks.ts';
-import { alsoField, headlineOf, impactField, undescribedFaults, whyField } from './statementFields.ts';
+import { alsoField, headlineOf, impactField, whyField, withOtherCauses } from './statementFields.ts';
 import { actionQuotes, quoteField, wholeStory } from './storyFields.ts';
 
 /** Lays out the finding at a line. */
@@ -17,7 +17,7 @@ export function verdictEntry(finding: Finding, style: OutputStyle, hasAdvice = t
     headline: headlineOf(statements),
     fields: [
       ...whyField(statements),
-      ...alsoField(statements, style, undescribedFaults(finding)),
+      ...alsoField(withOtherCauses(finding), style),
       ...(finding.findingType === 'problem' ? repeatsField(finding, style) : []),
       ...impactField(statements, finding.findingType !== 'problem' && finding.open),
       ...quoteField(t('Before'), actionQuotes(finding, style)),

@@ -71,7 +71,9 @@ export async function withHarmOf(
   // What follows a refusal that never ended may be the work of a later process.
   const reactions = expired.flatMap(reactionsTo).slice(-MAX_DETAILED);
   const harms = presentSentences([lostSessionsText(expired), ...reactions.map(({ did, who }) => did(who))]);
-  const clientImpact = [...new Set(harms)].filter((sentence) => !problem.words.includes(sentence));
+  const clientImpact = [...new Set(harms)].filter(
+    (sentence) => !problem.statements.some(({ text }) => text === sentence),
+  );
   if (clientImpact.length === 0) return problem;
   const evidence = [
     ...expired.slice(-MAX_DETAILED).map(lostSessionEvidence),
