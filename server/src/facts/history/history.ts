@@ -1,3 +1,9 @@
+// The state of every server and of the quorum over time. Incidents, Nodes, the timeline and advice read it.
+// Correlate, the status bar and hovers use each server's own log until it is built.
+//
+// Writes were possible only while a log shows a leader or a serving follower. They were impossible only if the
+// servers that are known to be out leave no quorum, or still wait for a lost leader. In the last timeout before a
+// leader steps down, a quorum must be seen serving if a server is out.
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Span, instant } from '../../log/instant.ts';

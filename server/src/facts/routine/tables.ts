@@ -1,5 +1,6 @@
 // The table of messages, and all questions to it. A large log is counted in full only for Unusual. Until then, a
-// question gets the table of the part that it is about, within the limits here.
+// question gets the table of the part that it is about, within the limits here. Filters and floods find the same
+// families among the records at hand, and write them as text (`template.ts`).
 import { fitsRawSamples } from '../../files/captures/dataFilesAround.ts';
 import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';

@@ -27,6 +27,8 @@ export const fitsRawSamples = (logs: readonly LogFile[]): boolean =>
 /**
  * Replaces each tcpmon backup, and each folder of data files, with the data files that may have samples in a
  * span of time. If none does, it keeps the nearest. Other logs stay. Rejects with the signal's reason.
+ *
+ * No question indexes a whole backup. Resolve the URIs of these data files with `findLogOrDataFile`.
  */
 export async function withDataFilesAround<Dated extends LogWithClock>(
   logs: readonly Dated[],
