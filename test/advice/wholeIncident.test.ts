@@ -101,6 +101,7 @@ describe('a command that ran just before a link failed', () => {
   it('is checked first if it can cut that link', async () => {
     for (const [command, show] of [
       ['iptables -A INPUT -s 10.0.0.1 -p tcp --dport 2888 -j DROP', 'iptables-save -c'],
+      ['iptables -A INPUT -p tcp --dport 2000:2999 -j DROP', 'iptables-save -c'],
       ['nft add rule inet filter input tcp dport 2888 drop', 'nft list ruleset'],
       ['tc qdisc add dev eth0 root netem loss 90%', 'tc -s qdisc'],
     ] as const) {
@@ -113,6 +114,7 @@ describe('a command that ran just before a link failed', () => {
   it('gets no step if it is for another port or host, or drops nothing', async () => {
     for (const command of [
       'iptables -A INPUT -p tcp --dport 8080 -j DROP',
+      'iptables -A INPUT -p tcp --dport 2000:2800 -j DROP',
       'iptables -A INPUT -s 10.0.0.2 -j DROP',
       'iptables -A INPUT -s 192.0.2.0/24 -j DROP',
       'iptables -D INPUT -s 10.0.0.1 -j DROP',

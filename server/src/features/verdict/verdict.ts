@@ -7,7 +7,8 @@ import { isOfClients, isOnlyMissingPings, losesData } from '../../diagnosis/trai
 import { type ActionSource, type HostActions, hostActionsBefore } from '../../facts/actions/hostActions.ts';
 import { onlyReads, SLACK_MS } from '../../facts/actions/action.ts';
 import { actionsAt, missingSources, wasObserved } from '../../facts/actions/justBefore.ts';
-import { commandToShowCut } from '../../facts/actions/linkCommands.ts';
+import { clientLink, commandToShowCut, type Link, quorumLink } from '../../facts/actions/linkCommands.ts';
+import type { Cluster } from '../../facts/cluster.ts';
 import type { History } from '../../facts/history/history.ts';
 import { formatNameList } from '../../facts/names.ts';
 import { lossSpansOf } from '../../facts/storage/emptied.ts';
@@ -69,7 +70,7 @@ export async function withVerdicts<Found extends Finding>(
   const lossSpans = await lossSpansOf(incidents.cluster);
   return questions.map(({ finding, behind, faults, mayBeFrozen }) => {
     const showCut = (command: string): string | undefined =>
-      isOutage(finding) ? commandToShowCut(command, linkEndsOf(finding), incidents.cluster) : undefined;
+      commandToShowCut(command, failedLinkOf(finding, behind, incidents.cluster));
     const named =
       actions && troubles ? nameActions(faults, actions, troubles, maskerOf(snapshot), showCut) : [];
     // Beside lost data, a quorum would read as an all-clear.
@@ -150,8 +151,13 @@ export async function incidentsBehind(
 const isOutage = (finding: Finding): finding is Incident =>
   finding.findingType === 'incident' && finding.outages.length > 0;
 
-const linkEndsOf = ({ outages }: Incident): string[] =>
-  outages.flatMap(({ node, leader }) => (leader ? [node, leader.node] : [node]));
+/** Returns the link of a finding's servers, or of the incidents `behind` a victim, or else that of its client. */
+function failedLinkOf(finding: Finding, behind: readonly Incident[], cluster: Cluster): Link {
+  const outages = isOutage(finding) ? finding.outages : behind.flatMap((incident) => incident.outages);
+  if (outages.length === 0 && clientIn(finding, cluster)) return clientLink(cluster);
+  const ends = outages.flatMap(({ node, leader }) => (leader ? [node, leader.node] : [node]));
+  return quorumLink(ends, cluster);
+}
 
 /** An outage states its own effect on writes. Beside lost data, that is only a part of the impact. */
 function statementsOfOutage({ statements, cause, alsoSeen, dataLoss }: Incident): readonly Statement[] {
