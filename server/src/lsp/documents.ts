@@ -167,12 +167,14 @@ function excerptAt(
   line: number,
   column: number,
 ): DocumentInLog {
-  const pieceOf = ({ joined }: LogFile): { column: number; text: string } | undefined =>
-    joined?.lines.find(
-      (piece) => piece.line === line && piece.column <= column && column <= piece.column + piece.text.length,
-    );
-  const log = notes.parts?.find(pieceOf) ?? notes.parts?.find(({ quoted }) => quoted?.has(line)) ?? notes;
-  const piece = pieceOf(log);
+  // Of the records that share the line, the last that begins before the column is shown.
+  const pieces = (notes.parts ?? []).flatMap((part) =>
+    (part.joined?.lines ?? [])
+      .filter((piece) => piece.isJoined && !piece.continues && piece.line === line && piece.column <= column)
+      .map((piece) => ({ ...piece, part })),
+  );
+  const piece = pieces.sort((a, b) => a.column - b.column).at(-1);
+  const log = piece?.part ?? notes.parts?.find(({ quoted }) => quoted?.has(line)) ?? notes;
   const textOn = (at: number): string =>
     piece && at === line ? '\0'.repeat(piece.column) + piece.text : (log.quoted?.get(at) ?? '');
   const lines = (from: number, to: number): string[] =>

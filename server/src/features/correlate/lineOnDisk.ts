@@ -35,7 +35,7 @@ export async function withLineOnDisk<Params>(
   if (!source || lineInEditor === undefined) return params;
   const log = snapshot.findAny(uri);
   // These logs are not read as they are on disk.
-  if (!log || !isLog(log) || log.decoded || log.quoted || log.recognition.repaired) return params;
+  if (!log || !isLog(log) || log.decoded || log.quoted || log.recognition.isRestored) return params;
   const timeIndex = await log.timeIndex(signal ? { signal } : {});
   const lineInFile = await log.read((bytes) => readLineByNumber(bytes, timeIndex, lineNumber));
   // Editors show an empty line after the final line break.

@@ -7,13 +7,14 @@ import { clientsOf, hasServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { quietServersOf } from '../../facts/setup/quietServers.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
+import { lineNumbersOf } from '../../files/excerpts/notesLog.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { type Instant, instant, type Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LooseRecord, TextLine } from '../../log/looseRecord.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
-import type { IncidentsAnswer, ListedFinding, Problem } from '../../protocol/incidents.ts';
+import type { IncidentsAnswer, LineLocation, ListedFinding, Problem } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { timeNotes } from '../../workspace/clocks/timeDoubts.ts';
 import { uriOfText } from '../../workspace/pastedText.ts';
@@ -141,6 +142,7 @@ async function partsToReread(
   if (!wereServersRead) parts.push(linesOf(records, 'server'));
   if (hasStandIns) parts.push(...linesOfEachServer(records));
   if (!hasClients && !hasFindings) parts.push(linesOf(records, 'client'));
+  else parts.push(linesOf(aboveFirstRecord(records), 'client'));
   // What a script printed, such as `Error contacting service. It is probably not running.`
   parts.push(...outputsIn(input, answer.servers === 0 && mentionsZooKeeper(text)));
   return parts.filter(({ length }) => length > 0);
@@ -148,6 +150,12 @@ async function partsToReread(
 
 const linesOf = (records: readonly LooseRecord[], writer: LooseRecord['writer']): TextLine[] =>
   records.flatMap((record) => (record.writer === writer ? record.lines : []));
+
+/** Returns what was copied from above the first line with a time, such as the exception of an earlier record. */
+function aboveFirstRecord(records: readonly LooseRecord[]): readonly LooseRecord[] {
+  const first = records.findIndex(({ lines }) => /\d:\d\d:\d\d/.test(lines[0]?.text ?? ''));
+  return records.slice(0, Math.max(0, first));
+}
 
 /** Splits the lines of several servers by their myid. Without dates, they were read as the log of one. */
 function linesOfEachServer(records: readonly LooseRecord[]): TextLine[][] {
@@ -177,10 +185,17 @@ async function diagnoseApart(
   const apart = await snapshotOfLines(outputs.includes(lines) ? uriOfText('lines') : uri, lines, snapshot);
   const { incidents, problems } = await withUndated(await diagnose(apart), apart, diagnose);
   const outages = await Promise.all(incidents.map((incident) => asProblem(incident, apart)));
+  // Lines that share a line of the input were read one below the other.
+  const numbers = lineNumbersOf(lines);
+  const inInput = <Location extends LineLocation>(at: Location): Location => ({
+    ...at,
+    uri,
+    line: lines[numbers.indexOf(at.line)]?.line ?? at.line,
+  });
   return [...outages, ...problems].map(({ cause, ...problem }) => ({
     ...problem,
-    cause: { ...cause, ...(cause.at && { at: { ...cause.at, uri } }) },
-    lines: problem.lines.map((line) => ({ ...line, uri })),
+    cause: { ...cause, ...(cause.at && { at: inInput(cause.at) }) },
+    lines: problem.lines.map(inInput),
   }));
 }
 

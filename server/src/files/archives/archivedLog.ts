@@ -129,23 +129,25 @@ export async function openArchivedLog(
     recognition,
     dialect,
     fingerprint,
-    read: hasBlankedLines ? (use) => original.read(use) : read,
+    read: hasBlankedLines || recognition.isRestored ? (use) => original.read(use) : read,
     path: original.path ?? namingPath,
     size,
     // Decompress here, where it can be cancelled and reports its progress.
     timeIndex: runOnce((control) =>
-      hasBlankedLines || recognition.repaired !== undefined
+      hasBlankedLines || recognition.isRestored
         ? cachedContent.withExtracted(() => original.timeIndex(control), control)
         : indexOf(dialect, control),
     ),
-    ...(hasBlankedLines ? { hasBlankedLines } : { inThread: passesOver(dialect) }),
+    ...(hasBlankedLines && { hasBlankedLines }),
+    ...(!hasBlankedLines && !recognition.isRestored && { inThread: passesOver(dialect) }),
     compressed: {
       isUnpacked: () => cachedContent.isAvailable,
       firstStamp: firstStamp(bytes, dialect.headerFinder()),
       problem: () => cachedContent.problem,
-      ...(!hasBlankedLines && {
-        search: (name, find) => cachedContent.search(`${dialect.name} ${name}`, find),
-      }),
+      ...(!hasBlankedLines &&
+        !recognition.isRestored && {
+          search: (name, find) => cachedContent.search(`${dialect.name} ${name}`, find),
+        }),
     },
     ...(isOwn && { isOwn }),
     stated: original.stated,

@@ -48,8 +48,7 @@ export async function logsInDump(source: ByteSource): Promise<{ parts: LogInFile
     const bytes = await bytesAt(source, from, Math.min(HEAD_BYTES, to - from));
     const head = headOf(`${container}.log`, bytes, to - from <= HEAD_BYTES);
     const found = detectAny(head);
-    // A repaired text has other offsets than the file.
-    if (!found || (found.repaired ?? found.standIn) !== undefined) continue;
+    if (!found || found.standIn) continue;
     if (isLarge && found.format.isGeneric && !CLIENT_MARKS.some((mark) => bytes.includes(mark))) {
       skippedLogs++;
       continue;

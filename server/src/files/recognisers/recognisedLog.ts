@@ -2,7 +2,6 @@
 import { join } from 'node:path';
 import { HEAD_BYTES, type Recognised } from '../../formats/detect.ts';
 import { unlessRewritten } from '../../passes/rewritten.ts';
-import { textSource } from '../../reading/source/byteSource.ts';
 import type { LogFile } from '../logFile.ts';
 import type { LogOnDisk, LogReader, OpenedLog } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
@@ -22,22 +21,17 @@ export function recognisedLog(
   parts: readonly LogInFile[],
   reader: LogReader,
 ): LogFile {
-  const { repaired } = recognition;
   const dialect =
     parts.length > 0
       ? { ...recognition.dialect, parts: parts.map((part) => part.recognition.dialect) }
       : recognition.dialect;
-  const text = repaired === undefined ? undefined : textSource(repaired);
   const isReadOften = opened.path !== undefined && (dialect.catalogue ?? dialect.hasPauses);
-  const fromFile = isReadOften ? cacheIfSmall(opened.read) : opened.read;
-  const read: OpenedLog['read'] = text ? (use) => use(text) : fromFile;
-  const file = { ...opened, dialect, size: (text ?? opened).size, read };
+  const file = { ...opened, dialect, read: isReadOften ? cacheIfSmall(opened.read) : opened.read };
   const batched = reader.batched(file);
   const timeIndex = runOnce(
     async (control) => (await batched?.run('index', control)) ?? reader.timeIndexOf(file, control),
   );
-  const isPlain =
-    opened.path !== undefined && !opened.isConverted && !text && !parts.some(({ lines }) => lines);
+  const isPlain = opened.path !== undefined && !opened.isConverted && !parts.some(({ lines }) => lines);
   const grownTo: LogFile['grownTo'] = (state) =>
     recognisedLog({ uri, namingPath, ...opened, ...state }, recognition, parts, reader);
   const log: LogFile = {

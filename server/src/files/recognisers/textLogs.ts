@@ -17,8 +17,7 @@ export const supportedLog: Recogniser = async (file) => {
   if (!('found' in verdict)) return undefined;
   const { found } = verdict;
   const convertedUri = asCsv(file)?.convertedUri ?? rearrangedUri(file, head, found.dialect);
-  const maySplit =
-    found.dialect.catalogue && !(convertedUri ?? found.parts ?? found.repaired ?? found.standIn);
+  const maySplit = found.dialect.catalogue && !(convertedUri ?? found.parts ?? found.standIn);
   const servers = maySplit ? await serversInFile(file.source, head, file.headBytes, found.dialect) : [];
   return withConvertedUri(await createLog(file, found, servers), convertedUri);
 };

@@ -2,26 +2,16 @@ import { withoutTerminalCodes } from '../../log/copiedText.ts';
 import { loggerTextStart, STACK_TRACE } from '../layouts/loggerTextStart.ts';
 import { isPrefix } from '../tolerant/prefix.ts';
 import { readLine } from '../tolerant/readLine.ts';
+import { type PastedLine, slice } from './pastedLine.ts';
 
-/** The part of a document's line that a program may have written. */
-export interface CleanLine {
-  /** 0-based, in the document. */
-  readonly line: number;
-  /** Where `text` begins in that line. */
-  readonly column: number;
-  readonly text: string;
+/** The part of a pasted line that a program may have written. */
+export interface CleanLine extends PastedLine {
   /** The file that a log viewer shows beside the line. */
   readonly source?: string;
-  /** Set if other records are on the same line. */
-  readonly isJoined?: true;
 }
 
-/** Narrows a line to the characters from `start` to `end`. */
-export const slice = (line: CleanLine, start: number, end?: number): CleanLine => ({
-  ...line,
-  column: line.column + start,
-  text: line.text.slice(start, end),
-});
+/** Matches a line that opens or closes a block of code in Markdown or Jira. */
+export const FENCE = /^[\s>]{0,40}(?:```|~~~|\{(?:noformat|code)\b)/;
 
 /** Matches the border of a full-screen viewer. lnav shows the name of the file before it. */
 const LEFT_BORDER = /^ {0,80}([^\s│┌└├]{0,160}) {0,80}[│┌└├] ?(?![─ ]{0,80}─)/;
@@ -56,6 +46,14 @@ export function isLogLine(text: string): boolean {
   const { hasLevel, writer, date } = line.header;
   return hasLevel || writer !== undefined || (date !== undefined && date.start <= 1);
 }
+
+/** Matches a sentence, a label such as `zk-2:`, or an image. */
+const PROSE =
+  /\p{Script=Han}|\p{Script=Hangul}|^!\[|^\*\*|^[\p{L}\d][^=\t{}]{0,1000}(?:[:?!]|[\p{L}\d)`]\.)$|(?:^| )(?:[\p{L}']{1,20},? ){7}/u;
+
+/** Whether a text reads as if a person wrote it. */
+export const isProse = (text: string): boolean =>
+  PROSE.test(withoutTerminalCodes(text).trimEnd()) && !isLogLine(text);
 
 const INLINE_CODE = /(`{1,3})([^`]{20,})\1|<code>([^<]{20,})<\/code>|\{\{([^{}]{20,})\}\}/g;
 const TABLE_CELL = /(?<=\|)[^|]{20,}(?=\|)/g;

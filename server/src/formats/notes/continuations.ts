@@ -4,6 +4,7 @@ import { MINUTE_MS } from '../../protocol/units.ts';
 import { dateIn } from '../tolerant/prefix.ts';
 import type { CleanLine } from './cleanLine.ts';
 import type { Excerpt } from './excerpts.ts';
+import { documentLinesOf } from './pastedLine.ts';
 import { hasClientLines } from './quotedLogs.ts';
 
 /** After a longer time, an excerpt is about another event. */
@@ -68,7 +69,8 @@ function commentBetween(above: Excerpt, below: Excerpt, document: readonly strin
   const last = above.lines.at(-1);
   const [first] = below.lines;
   if (!last || !first) return '';
-  const lines = document.slice(last.line + 1, first.line).filter((line) => !/^\s*(?:```|~~~)/.test(line));
+  const end = documentLinesOf(last).at(-1) ?? last.line;
+  const lines = document.slice(end + 1, first.line).filter((line) => !/^\s*(?:```|~~~)/.test(line));
   const lead = document[first.line]?.slice(0, first.column) ?? '';
   return [...lines, lead].join('\n').trim();
 }

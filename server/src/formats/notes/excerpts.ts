@@ -1,16 +1,16 @@
-import { withoutTerminalCodes } from '../../log/copiedText.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { type MarkdownBlock, markdownBlocks } from '../../markdown/blocks.ts';
 import {
   type CleanLine,
   embeddedLogLine,
   isLogLine,
+  isProse,
   opensQuotation,
-  slice,
   withoutFrame,
 } from './cleanLine.ts';
-import { withLineBreaks } from './lostLineBreaks.ts';
+import { type PastedLine, slice } from './pastedLine.ts';
 import { promptOn } from './prompts.ts';
+import { restorePaste } from './restorePaste.ts';
 
 /** Lines that were copied together, from one command or one file. */
 export interface Excerpt {
@@ -21,6 +21,8 @@ export interface Excerpt {
 
 /** A text, divided into what programs wrote and what a person wrote around it. */
 export interface DividedText {
+  /** All lines, as they were before they were pasted. */
+  readonly restored: readonly PastedLine[];
   readonly excerpts: readonly Excerpt[];
   /** The lines of fenced blocks. */
   readonly fenced: readonly CleanLine[];
@@ -33,47 +35,32 @@ export interface DividedText {
  */
 export async function divideText(document: readonly string[]): Promise<DividedText> {
   // A NUL would make a whole excerpt count as binary.
-  const lines = document.map((line) => line.replaceAll('\0', ' '));
+  const restored = restorePaste(document.map((line) => line.replaceAll('\0', ' ')));
   const excerpts = new ExcerptCollector();
   const fenced: CleanLine[] = [];
-  for (const block of await markdownBlocks(lines)) {
-    const texts = block.lines.map((text, at): CleanLine => ({
-      line: block.firstLine + at,
-      column: block.columns[at] ?? 0,
-      text,
-    }));
+  for (const block of await markdownBlocks(restored.map(({ text }) => text))) {
+    const lines = restored.slice(block.firstLine, block.firstLine + block.lines.length);
     if (block.fence) {
-      excerpts.addFenced(texts.flatMap(withLineBreaks));
-      for (const line of texts) fenced.push(line);
+      const inside = lines.map((line, at) => slice(line, block.columns[at] ?? 0));
+      excerpts.addFenced(inside);
+      for (const line of inside) fenced.push(line);
     } else if (block.kind === 'heading' && !isLogLine(block.lines[0] ?? ''))
-      excerpts.addHeading(lines[block.firstLine] ?? '');
-    else excerpts.addParagraph(withIndent(texts, block, lines).flatMap(withLineBreaks));
+      excerpts.addHeading(lines[0]?.text ?? '');
+    else excerpts.addParagraph(withIndent(lines, block));
   }
-  return { excerpts: excerpts.finish(), fenced, hasProse: excerpts.hasProse };
+  return { restored, excerpts: excerpts.finish(), fenced, hasProse: excerpts.hasProse };
 }
 
-/** Restores the indent that Markdown removes from a paragraph. It shows which lines continue a record. */
-function withIndent(
-  texts: readonly CleanLine[],
-  { kind }: MarkdownBlock,
-  lines: readonly string[],
-): CleanLine[] {
-  const margin = kind === 'code' && !/^(?:at |\.\.\. )/.test(texts[0]?.text ?? '') ? Infinity : 0;
-  return texts.map((line) => {
-    const whole = lines[line.line] ?? '';
-    const indent = line.column - whole.slice(0, line.column).trimEnd().length;
-    const start = Math.max(line.column - indent, Math.min(line.column, margin || (texts[0]?.column ?? 0)));
-    return { ...line, column: start, text: whole.slice(start) };
+/** Removes the marks of Markdown from a paragraph, but not the indent. It shows which lines continue a record. */
+function withIndent(lines: readonly PastedLine[], block: MarkdownBlock): CleanLine[] {
+  const isIndentedLog = block.kind === 'code' && !/^(?:at |\.\.\. )/.test(block.lines[0] ?? '');
+  const margin = isIndentedLog ? Infinity : (block.columns[0] ?? 0);
+  return lines.map((line, at) => {
+    const column = block.columns[at] ?? 0;
+    const endOfMarks = line.text.slice(0, column).trimEnd().length;
+    return slice(line, Math.max(endOfMarks, Math.min(column, margin)));
   });
 }
-
-/** Matches a sentence, a label such as `zk-2:`, or an image. */
-const PROSE =
-  /\p{Script=Han}|\p{Script=Hangul}|^!\[|^\*\*|^[\p{L}\d][^=\t{}]{0,1000}(?:[:?!]|[\p{L}\d)`]\.)$|(?:^| )(?:[\p{L}']{1,20},? ){7}/u;
-
-/** Whether a text reads as if a person wrote it. */
-export const isProse = (text: string): boolean =>
-  PROSE.test(withoutTerminalCodes(text).trimEnd()) && !isLogLine(text);
 
 class ExcerptCollector {
   hasProse = false;
@@ -124,6 +111,7 @@ class ExcerptCollector {
   }
 
   #add(line: CleanLine): void {
+    if (line.isRemark) return;
     if (this.#takePrompt(line.text) || (line.text.trim() === '' && this.#lines.length === 0)) return;
     const indent = /^\s{1,80}(?=\[?\d{4}-\d\d-\d\d)/.exec(line.text)?.[0].length;
     this.#lines.push(indent ? slice(line, indent) : line);

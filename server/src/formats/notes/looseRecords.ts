@@ -48,15 +48,16 @@ const isOutput = (lines: readonly TextLine[]): boolean =>
 export async function readLooseText(document: string): Promise<LooseText> {
   const lines = plainText(document).split(/\r\n|\r|\n/);
   if (lines.some((line) => CLICKHOUSE_KEEPER.test(line))) return { records: [], outputs: [] };
-  const { excerpts, fenced } = await divideText(lines);
+  const { restored, excerpts, fenced } = await divideText(lines);
   const quoted = new Set(excerpts.flatMap((excerpt) => excerpt.lines.map(({ line }) => line)));
   const inFence = new Set(fenced.map(({ line }) => line));
-  const isBare = fenced.length === 0 && lines.filter(Boolean).length <= MAX_BARE_LINES;
+  const isBare = fenced.length === 0 && restored.filter(({ text }) => text !== '').length <= MAX_BARE_LINES;
   const isQuotation = ({ line, text }: TextLine): boolean =>
     inFence.has(line) || (isBare && !PERSONAL.test(text));
   // A program's error can be a whole sentence, which passes for prose.
-  const sentences = lines
-    .map((text, line) => ({ line, text: text.slice(0, MAX_LINE_LENGTH).replace(/^[\s>]+/, '') }))
+  const sentences = restored
+    .filter(({ isRemark }) => !isRemark)
+    .map(({ line, text }) => ({ line, text: text.slice(0, MAX_LINE_LENGTH).replace(/^[\s>]+/, '') }))
     .filter(({ line, text }) => text !== '' && !quoted.has(line) && !inFence.has(line))
     .filter(
       (line) =>

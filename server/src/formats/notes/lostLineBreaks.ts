@@ -1,29 +1,59 @@
-import { type CleanLine, slice } from './cleanLine.ts';
+import { traceBreaks } from '../tolerant/paste.ts';
+import { readLine } from '../tolerant/readLine.ts';
+import { type PastedLine, slice } from './pastedLine.ts';
 
-// A web page or a chat may join the lines of a log with spaces.
+// A web page or a chat may join the lines of a log, with spaces or without.
 
-const BEFORE_RECORD = / (?=\[?\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d[,.]\d{3}\]? (?:\[myid:|- |INFO|WARN|ERROR))/g;
+const LEVEL = '(?:FATAL|ERROR|WARN|INFO|DEBUG|TRACE)';
+const DATE = String.raw`(?:20\d\d[-/.]|(?<!\d)\d\d/)\d\d[-/.]\d\d[ T]\d\d:\d\d:\d\d`;
+/** A date, and a level before any other time. */
+const DATE_FIRST = new RegExp(
+  String.raw`(?<![[="'])\[?${DATE}(?=(?:(?!\d:\d\d:\d\d).){0,120}?${LEVEL})`,
+  'g',
+);
+const LEVEL_FIRST = new RegExp(String.raw`\[?${LEVEL} ?\]? {1,2}(?:- )?\[?${DATE}`, 'g');
 /** The shell prompt that followed the last record: `zk@host:~/logs$`, `[zk@host logs]#`. */
-const BEFORE_LAST_PROMPT = / (?=(?:\[[\w.-]{1,64}@[^\]]{1,200}\]|[\w.-]{1,64}@\S{1,200}?) ?[$#%>]\s{0,20}$)/;
+const LAST_PROMPT = /(?<= )(?:\[[\w.-]{1,64}@[^\]]{1,200}\]|[\w.-]{1,64}@\S{1,200}?) ?[$#%>]\s{0,20}$/;
 /** Quotation marks or Markdown around a line. */
 const EMPHASIS = /^(\*\*|`{1,3}(?!`)|").+\1$/;
+/** JSON, and a syslog's message with escaped line breaks. Their readers restore them. */
+const ESCAPED = /\{\s?"|#012/;
+
+function isKnownRecord(text: string): boolean {
+  const line = readLine(text.trim());
+  return line.kind !== 'text' && (line.kind !== 'header' || line.header.writer !== undefined);
+}
 
 /**
- * Finds the spaces between the records on a line. One inner timestamp does not count, because the text before it
- * may be a log collector's prefix.
+ * Finds the columns at which further records begin on a line. A single one counts only after a line of ZooKeeper,
+ * because other text may be a log collector's prefix.
  */
 export function lostLineBreaks(text: string): number[] {
-  const columns = Array.from(text.matchAll(BEFORE_RECORD), ({ index }) => index);
-  return columns.length > 1 && !/^\[?\{"/.test(text) ? columns : [];
+  const start = text.search(LEVEL_FIRST) === 0 ? LEVEL_FIRST : DATE_FIRST;
+  const columns = Array.from(text.matchAll(start), ({ index }) => index).filter((column) => column > 0);
+  const [first, second] = columns;
+  if (first === undefined || ESCAPED.test(text)) return [];
+  return second !== undefined || isKnownRecord(text.slice(0, first)) ? columns : [];
 }
 
-/** Splits a line that holds several records. All of them keep its number. */
-export function withLineBreaks(line: CleanLine): CleanLine[] {
-  const breaks = lostLineBreaks(line.text);
-  if (breaks.length === 0) return [line];
-  const text = line.text.trimEnd();
+/** Splits a line that holds several records, or a whole stack trace. All parts keep its number. */
+export function withLineBreaks(line: PastedLine): PastedLine[] {
+  const { text } = line;
+  const breaks = lostLineBreaks(text);
+  if (breaks.length === 0) return ESCAPED.test(text) ? [line] : withTraceLines(line);
   const margin = EMPHASIS.exec(text)?.[1]?.length ?? 0;
-  const prompt = text.search(BEFORE_LAST_PROMPT);
-  const ends = [...breaks, ...(prompt < 0 ? [] : [prompt]), text.length - margin];
-  return ends.map((end, at) => slice({ ...line, isJoined: true }, (ends[at - 1] ?? margin - 1) + 1, end));
+  const prompt = text.search(LAST_PROMPT);
+  const starts = [margin, ...breaks, ...(prompt < 0 ? [] : [prompt])];
+  return splitAt(slice(line, 0, text.length - margin), starts).flatMap(withTraceLines);
 }
+
+function withTraceLines(line: PastedLine): PastedLine[] {
+  const breaks = traceBreaks(line.text, line.isJoined);
+  return breaks.length === 0 ? [line] : splitAt(line, [0, ...breaks]);
+}
+
+const splitAt = (line: PastedLine, starts: readonly number[]): PastedLine[] =>
+  starts.flatMap((start, at): PastedLine[] => {
+    const { length } = line.text.slice(start, starts[at + 1]).trimEnd();
+    return length === 0 ? [] : [slice({ ...line, isJoined: true }, start, start + length)];
+  });

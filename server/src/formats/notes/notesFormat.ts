@@ -5,13 +5,13 @@ import type { Dialect, LogFormat } from '../../log/format.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import type { Token } from '../../log/token.ts';
 import { withProgramIds } from '../clients/ids.ts';
-import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
 import { ownLinesOnly } from '../ownLinesOnly.ts';
 import type { Recognised } from '../recognised.ts';
 import { anyLayoutColours, idColours } from '../zookeeper/colours.ts';
 import { tokensOf } from '../zookeeper/tokens.ts';
 import { valuesIn } from '../zookeeper/values.ts';
-import type { CleanLine } from './cleanLine.ts';
+import type { PastedLine } from './pastedLine.ts';
+import { restoredDialect } from './restoredDialect.ts';
 
 /** Notes in Markdown or plain text. No detection asks this format: see `quotations.ts`. */
 const notes: LogFormat = {
@@ -60,36 +60,20 @@ function bareIdsOn(line: string): Token[] {
   });
 }
 
-/**
- * Reads a document in which all lines are empty, except those quoted from one log. `cleaned` has the lines that
- * stand within other text, by their whole text, so that an editor's columns are kept.
- */
-export function excerptDialect(dialect: Dialect, cleaned: ReadonlyMap<string, CleanLine>): Dialect {
+/** Reads a document in which all lines are empty, except those quoted from one log. */
+export function excerptDialect(
+  dialect: Dialect,
+  lines: readonly PastedLine[],
+  document: readonly string[],
+): Dialect {
   // An excerpt in an unknown layout may be from a server or a client.
   const anyIds = (line: string): Token[] =>
     [valuesIn(line), dialect.ids?.(line) ?? []].find(({ length }) => length > 0) ?? [];
   const colours = (lines: readonly string[]): Colour[][] => lines.map(anyLayoutColours);
   const withIds = { ids: valuesIn, colours, ...dialect, ...(dialect.clients && { ids: anyIds }) };
-  const quotedDialect = ownLinesOnly(
-    cleaned.size === 0 ? withIds : mappedDialect(withIds, mappingOf(cleaned)),
-    (line) => line !== '',
-  );
+  const quotedDialect = ownLinesOnly(restoredDialect(withIds, lines, document), (line) => line !== '');
   // People quote lines in any order.
   const inAnyOrder = { ...quotedDialect };
   delete inAnyOrder.isInOrder;
   return inAnyOrder;
 }
-
-const mappingOf = (cleaned: ReadonlyMap<string, CleanLine>): LineMapping => ({
-  mapLine(line) {
-    // NULs hide the other records of a line.
-    const { column = line.lastIndexOf('\0') + 1, text = line.slice(column) } = cleaned.get(line) ?? {};
-    return { text, columnOf: (index) => index + column };
-  },
-  mapBytes(bytes, start, end) {
-    const line = bytes.subarray(start, end);
-    const text = cleaned.get(Buffer.from(line).toString())?.text;
-    if (text === undefined && line[0] === 0) return line.subarray(line.lastIndexOf(0) + 1);
-    return text === undefined ? undefined : Buffer.from(text);
-  },
-});

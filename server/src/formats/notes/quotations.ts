@@ -3,6 +3,7 @@ import type { CleanLine } from './cleanLine.ts';
 import { joinContinuations } from './continuations.ts';
 import { divideText } from './excerpts.ts';
 import { type OwnedLog, withOwners } from './owners.ts';
+import { inPlace, type PastedLine } from './pastedLine.ts';
 import { logsInExcerpt, type QuotedLog } from './quotedLogs.ts';
 
 // The one reader of notes, selections and standard input.
@@ -20,7 +21,7 @@ interface Quotations {
 
 /** Finds the logs in a text, wherever their lines stand, and decides who wrote each. */
 export async function quotationsIn(lines: readonly string[]): Promise<Quotations> {
-  const { excerpts, fenced, hasProse } = await divideText(lines);
+  const { restored, excerpts, fenced, hasProse } = await divideText(lines);
   const joined = joinContinuations(excerpts, lines);
   const byExcerpt = joined.map(logsInExcerpt).filter(({ length }) => length > 0);
   // A comment may stand for lines that were left out.
@@ -32,14 +33,15 @@ export async function quotationsIn(lines: readonly string[]): Promise<Quotations
     logs: logs.some(isSupported) ? logs : [],
     fenced,
     hasProse,
-    isOneLog: isUnbroken && fenced.length === 0 && isReadAsFile(lines, logs),
+    isOneLog: isUnbroken && fenced.length === 0 && isReadAsFile(restored, logs),
   };
 }
 
-function isReadAsFile(lines: readonly string[], logs: readonly QuotedLog[]): boolean {
-  const isUnchanged = ({ line, text, source }: CleanLine): boolean =>
-    source === undefined && text.trim() === lines[line]?.trim();
+function isReadAsFile(restored: readonly PastedLine[], logs: readonly QuotedLog[]): boolean {
+  const texts = new Map(restored.map(({ line, text }) => [line, text.trim()]));
+  const isUnchanged = ({ line, text, source, isJoined }: CleanLine): boolean =>
+    source === undefined && !isJoined && text.trim() === texts.get(line);
   if (logs.length === 0 || !logs.every((log) => log.isLikeFile && log.lines.every(isUnchanged))) return false;
-  const file = detectAny({ name: '', lines, isWhole: true });
+  const file = detectAny({ name: '', lines: inPlace(restored).split('\n'), isWhole: true });
   return logs.some(({ recognition }) => recognition.format === file?.format);
 }

@@ -13,7 +13,7 @@ export interface QuotedLog {
   /** Undefined if neither a shell prompt nor a log collector names it. */
   readonly host: string | undefined;
   readonly lines: readonly CleanLine[];
-  /** Its `repaired` text and its stand-in count the lines of this log, not those of the document. */
+  /** Its stand-in counts the lines of this log, not those of the document. */
   readonly recognition: Recognised;
   /** Set if reading its excerpt as a file gives the same log. */
   readonly isLikeFile?: true;
@@ -29,7 +29,7 @@ export function logsInExcerpt({ lines, host }: Excerpt): QuotedLog[] {
   return byLayout.flatMap((log) => {
     const writers = log.recognition.format === zookeeper ? splitByWriter(log) : [];
     if (writers.length < 2) return log;
-    const { standIn: _standIn, repaired: _repaired, ...recognition } = log.recognition;
+    const { standIn: _standIn, ...recognition } = log.recognition;
     // A prompt does not say which of several servers it belongs to.
     const hasOneServer = new Set(writers.flatMap(({ myid }) => myid ?? [])).size < 2;
     const ownHost = hasOneServer ? log.host : undefined;
@@ -73,13 +73,10 @@ function isReadBy(
 ): boolean {
   const isClient = hasClientLines(lines);
   if (recognition.format.isGeneric && !isClient) return logs.length > 0;
-  return logs.some(({ recognition: { format, dialect, standIn, repaired } }) => {
+  return logs.some(({ recognition: { format, dialect, standIn } }) => {
     // A few lines of a client can look like a server's.
     const isSameKind = format.isGeneric ? isClient : format === recognition.format;
-    return (
-      isSameKind &&
-      (layoutCount === 1 || (standIn ?? repaired ?? createHeaderTest(dialect)(lines[0]?.text ?? '')))
-    );
+    return isSameKind && (layoutCount === 1 || (standIn ?? createHeaderTest(dialect)(lines[0]?.text ?? '')));
   });
 }
 

@@ -18,7 +18,7 @@ import { serverDialect, zookeeper } from '../zookeeper/index.ts';
 import { hasServerSign } from '../zookeeper/serverSigns.ts';
 import { isKnownClientLine, type Paste, readPaste } from './paste.ts';
 import { readLine } from './readLine.ts';
-import { repairedText, pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
+import { pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
 
 // The fallback for short texts that no layout fits: it finds known messages wherever they are on a line.
 
@@ -105,15 +105,14 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
     paste.records.flatMap(({ header: { writer }, first }) => (writer === 'server' ? first.line : [])),
   );
   // Each server record that is read scores one point, plus one for a known kind and one for an exception.
-  const score = ({ dialect, repaired }: Recognised): number =>
-    recordsIn(repaired?.split('\n') ?? head.lines, dialect)
+  const score = ({ dialect }: Recognised): number =>
+    recordsIn(head.lines, dialect)
       .filter(({ line }) => serverLines.has(line))
       .reduce(
         (sum, { kind, fields }) => sum + 1 + Number(kind !== undefined) + Number('exception' in fields),
         0,
       );
-  const isBetter =
-    !detected || score(dated) + Number(paste.joinCount > 2 || isDoubleSpaced(paste)) > score(detected);
+  const isBetter = !detected || score(dated) > score(detected);
   return { ...(isBetter ? dated : detected), ...standInOf(paste) };
 }
 
@@ -136,7 +135,6 @@ export function asOtherPaste(head: FileHead, detected: Recognised | undefined): 
   if (detected && !isDated) return detected;
   const isBetter =
     !detected ||
-    needsRepair(paste) ||
     hasOnlyUnknownErrors(paste) ||
     paste.records.some((record) => isMissedHeader(record.first.line, record.header.date, head, detected));
   return { ...(isBetter ? datedPaste(paste, head) : detected), ...standInOf(paste) };
@@ -176,18 +174,6 @@ function isIntact({ lines, isWhole }: FileHead, dialect: Dialect): boolean {
   );
 }
 
-/** Whether the paste is double-spaced: a blank line follows every line. */
-const isDoubleSpaced = ({ lines }: Paste): boolean =>
-  lines.length > 1 &&
-  lines.every(({ line }, index) => {
-    const previous = lines[index - 1];
-    return !previous || line > previous.line + 1;
-  });
-
-/** Whether lines were wrapped, or blank lines were put into a record. */
-const needsRepair = ({ joinCount, records }: Paste): boolean =>
-  joinCount > 0 || records.some(({ first, rest }) => (rest[0]?.line ?? 0) > first.line + 1);
-
 function datedPaste(paste: Paste, { lines }: FileHead): Recognised {
   const { stamps, offset } = stampsOf(paste);
   const normaliser = pasteNormaliser(paste, lines, stamps, offset);
@@ -207,7 +193,6 @@ function datedPaste(paste: Paste, { lines }: FileHead): Recognised {
         : { ...asClientDialect(dialect, normaliser), tokens },
     ),
     ...(paste.writer === 'server' && { format: zookeeper, isInferred: true }),
-    ...(needsRepair(paste) && { repaired: repairedText(paste) }),
   };
 }
 

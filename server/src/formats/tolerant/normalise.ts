@@ -78,19 +78,6 @@ export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {
   };
 }
 
-/**
- * Returns the paste with wrapped lines joined, and each stack trace directly below its message. Records keep
- * their line numbers.
- */
-export function repairedText({ records }: Paste): string {
-  const lines: string[] = [];
-  for (const { first, rest } of records) {
-    while (lines.length < first.line) lines.push('');
-    lines.push(first.fullText, ...rest.filter((entry) => entry !== first).map(({ fullText }) => fullText));
-  }
-  return `${lines.join('\n')}\n`;
-}
-
 /** Maps a range at column `start` of the normalised line back to column `from` of the original line. */
 function pieceOf(
   original: string,
@@ -133,8 +120,8 @@ function normaliseContinuation(
 }
 
 /**
- * Creates the normaliser for a paste. It looks lines up by their text, either the original or that of
- * {@link repairedText}. Records whose entry in `stamps` is undefined are left out.
+ * Creates the normaliser for a paste. It looks lines up by their text.
+ * Records whose entry in `stamps` is undefined are left out.
  */
 export function pasteNormaliser(
   paste: Paste,
@@ -143,9 +130,9 @@ export function pasteNormaliser(
   offset?: number,
 ): LineNormaliser {
   const linesByText = new Map<string, NormalisedLine>();
-  const add = ({ line, fullText }: NumberedLine, normalise: (text: string) => NormalisedLine): void => {
-    for (const text of [original[line] ?? '', fullText])
-      if (!linesByText.has(text)) linesByText.set(text, normalise(text));
+  const add = ({ line }: NumberedLine, normalise: (text: string) => NormalisedLine): void => {
+    const text = original[line] ?? '';
+    if (!linesByText.has(text)) linesByText.set(text, normalise(text));
   };
   const blank: NormalisedLine = { text: '', stamp: NaN, pieces: [], source: '' };
   for (const [index, record] of paste.records.entries()) {

@@ -1,9 +1,9 @@
 import { readException } from '../../zookeeper/exceptions/readException.ts';
 import { clientReader } from '../clients/reader.ts';
+import { restoreLine } from '../restoreLine.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { messageAbove, missingBeginning, knownMessageIn } from './messages.ts';
-import { type PastedHeader, type PastedLine, readLine, startsLine, traceStart } from './readLine.ts';
-import { nonBlankLines, type JoinedLine, unwrap } from './unwrap.ts';
+import { type PastedHeader, type PastedLine, readLine, traceStart } from './readLine.ts';
 
 /** A classified line of pasted text, with its line number and full text. */
 export type NumberedLine = PastedLine & { readonly line: number; readonly fullText: string };
@@ -23,8 +23,6 @@ export interface Paste {
   readonly records: readonly PastedRecord[];
   /** Every line that is not blank. */
   readonly lines: readonly NumberedLine[];
-  /** How many wrapped lines were joined to the one above. */
-  readonly joinCount: number;
   /** Who logged the lines. */
   readonly writer: 'server' | 'client';
 }
@@ -37,28 +35,12 @@ const STATUS_LINE = /^(?:zk_\S{1,200}\t| ?\/\S{1,80}\(queued=|[\w.]{1,200}=\S*$|
 
 /** Reads a text as lines of a ZooKeeper server or client. Undefined if it is anything else. */
 export function readPaste(rawLines: readonly string[]): Paste | undefined {
-  const nonBlank = nonBlankLines(rawLines);
-  if (nonBlank.every(({ text }) => STATUS_LINE.test(text))) return undefined;
-  // Reading a line is slow, and most lines are the same with and without unwrapping.
-  const known = new Map<string, PastedLine>();
-  const read = (text: string): PastedLine => {
-    const line = known.get(text) ?? readLine(text);
-    known.set(text, line);
-    return line;
-  };
-  const asPasted = pasteOf(nonBlank, 0, read);
-  const joined = unwrap(nonBlank, (text) => startsLine(text, read(text)));
-  const joinCount = nonBlank.length - joined.length;
-  const unwrapped = joinCount > 0 ? pasteOf(joined, joinCount, read) : undefined;
-  if (!asPasted || !unwrapped) return asPasted ?? unwrapped;
-  const gain = countUnderstood(unwrapped) - countUnderstood(asPasted);
-  // A single join is weak evidence of wrapping: the longest line of any text looks as if it were wrapped.
-  return gain > 0 || (gain === 0 && joinCount > 1) ? unwrapped : asPasted;
+  const nonBlank = rawLines
+    .map((original, line) => ({ line, fullText: restoreLine(original).text }))
+    .filter(({ fullText }) => fullText.trim() !== '');
+  if (nonBlank.every(({ fullText }) => STATUS_LINE.test(fullText))) return undefined;
+  return pasteOf(nonBlank.map((line) => ({ ...readLine(line.fullText), ...line })));
 }
-
-/** Counts the records whose message is known, from a server or a client. */
-const countUnderstood = ({ records }: Paste): number =>
-  records.filter(({ header }) => header.isKnown || header.writer === 'client').length;
 
 /** The minimum share of records from a server, and the minimum share of lines that belong to any record. */
 const MIN_SERVER_SHARE = 0.3;
@@ -90,8 +72,7 @@ const foreignTraceLines = (
     ),
   ]);
 
-function pasteOf(joined: readonly JoinedLine[], joinCount: number, read: typeof readLine): Paste | undefined {
-  const lines = joined.map(({ line, text }): NumberedLine => ({ ...read(text), line, fullText: text }));
+function pasteOf(lines: readonly NumberedLine[]): Paste | undefined {
   const records = recordsOf(lines);
   const serverRecords = records.filter(({ header }) => header.writer === 'server').length;
   const hasClient =
@@ -114,9 +95,9 @@ function pasteOf(joined: readonly JoinedLine[], joinCount: number, read: typeof 
   // Do not count the output of a script or a sidecar, which has no level.
   const loggedCount = records.filter(({ header }) => header.hasLevel || header.writer).length;
   if (serverRecords > 0 && serverRecords >= loggedCount * MIN_SERVER_SHARE)
-    return { records, lines, joinCount, writer: 'server' };
+    return { records, lines, writer: 'server' };
   const isApplication = hasClient || records.some(isThrownInServer);
-  return isApplication ? { records, lines, joinCount, writer: 'client' } : undefined;
+  return isApplication ? { records, lines, writer: 'client' } : undefined;
 }
 
 function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
@@ -188,17 +169,43 @@ function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefi
   return { header, first, missingStart: above?.message ?? '', rest };
 }
 
-/** Matches the space before each frame of a stack trace that lost its line breaks. */
-const BEFORE_FRAME =
-  / (?=at (?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\(|Caused by: (?:\w{1,40}\.){2}|\.\.\. \d{1,5} more)/;
+/** Matches the start of each frame, cause and further exception in a stack trace that lost its line breaks. */
+const TRACE_LINE =
+  /(?<=\S\s{1,9}|\))(?:at (?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\(|Caused by: (?:\w{1,40}\.){2}|\.\.\. \d{1,5} (?:more|common))|(?<=\S)at (?:javax?|sun|jdk|org)\.[\w$@/.<>]{1,300}\(|(?<=\.java:\d{1,6}\)\s{1,9})(?:[a-z]\w{0,40}\.){2,12}[A-Z][\w$]{0,120}(?:Exception|Error)\b/g;
 
-/** Restores the indent and the line breaks of a pasted stack trace line, as Java prints them. */
+/** An exception directly after the last word of its message. */
+const GLUED_EXCEPTION = /(?<=\w)(?:javax?|org\.apache)\.[\w.$]{1,200}(?:Exception|Error)\b/;
+
+/**
+ * Finds the columns at which the lines of a stack trace begin, if it is on the line of its message. `mayLackFrames`
+ * allows an exception alone.
+ */
+export function traceBreaks(text: string, mayLackFrames = false): number[] {
+  const frames = Array.from(text.matchAll(TRACE_LINE), ({ index }) => index);
+  if (frames.length === 0 && !mayLackFrames) return [];
+  const line = readLine(text.slice(0, frames[0]).trimEnd());
+  if (line.kind === 'text') return [];
+  if (line.kind !== 'header') return frames.filter((column) => column > line.start);
+  const head = text.slice(0, frames[0]);
+  const glued = frames.length > 0 ? head.search(GLUED_EXCEPTION) : -1;
+  if (glued >= 0) return [glued, ...frames];
+  const start = traceStart(head);
+  if (start === head.length) return [];
+  // A message may quote the exception that follows it.
+  const [name = ''] = /^[\w.$]+/.exec(head.slice(start)) ?? [];
+  const last = head.lastIndexOf(` ${name}`) + 1;
+  const isInMessage = /(?: due to|\w(?:Exception|Error):) $/.test(head.slice(0, last));
+  if (frames.length === 0 && (isInMessage || !line.header.writer)) return [];
+  return isInMessage || last <= line.start ? frames : [last, ...frames];
+}
+
+/** Restores the indent and the line breaks of a stack trace line, as Java prints them. */
 export function traceLines({ kind, text }: Pick<PastedLine, 'kind' | 'text'>): string[] {
   if (kind !== 'exception' && kind !== 'frame') return [text];
   const fullText = kind === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;
-  return fullText
-    .split(BEFORE_FRAME)
-    .map((line) => (/^(?:at |\.\.\.)/.test(line) ? `\t${line.trim()}` : line.trim()));
+  return [0, ...traceBreaks(fullText)]
+    .map((start, at, starts) => fullText.slice(start, starts[at + 1]).trim())
+    .map((line) => (/^(?:at |\.\.\.)/.test(line) ? `\t${line}` : line));
 }
 
 /** The message of a record, and the lines of a stack trace that was on the same line. */
@@ -212,7 +219,7 @@ export function messageLines({ first, missingStart, rest }: PastedRecord): strin
   const isSeparate =
     message !== '' &&
     trace !== '' &&
-    (BEFORE_FRAME.test(trace) || rest[0]?.kind === 'frame' || !knownMessageIn(text, ''));
+    (trace.search(TRACE_LINE) >= 0 || rest[0]?.kind === 'frame' || !knownMessageIn(text, ''));
   return isSeparate && knownMessageIn(message, '')
     ? [message, ...traceLines({ kind: 'exception', text: trace })]
     : [text];

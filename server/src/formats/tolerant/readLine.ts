@@ -135,16 +135,3 @@ function unknownMessageStart(text: string): number | undefined {
   const separator = [...text.slice(from, from + 300).matchAll(BEFORE_MESSAGE)].at(-1);
   return from + (separator ? separator.index + separator[0].length : 0);
 }
-
-/** Whether a text, which was read as `line`, must be the start of a line, and cannot be the wrapped rest of another. */
-export function startsLine(text: string, line: PastedLine): boolean {
-  if (line.kind !== 'header')
-    return /^\s*(?:at \S|at$|Caused by: |\.\.\. \d|(?:java|javax|org)\.\S{1,200}(?:Exception|Error)\b(?!\.))/.test(
-      text,
-    );
-  return (
-    line.header.timeOfDay !== undefined ||
-    /^\W{0,9}[A-Z]{4,5}\b/.test(text) ||
-    (line.start === 0 && line.header.writer !== undefined)
-  );
-}
