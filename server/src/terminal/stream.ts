@@ -1,8 +1,10 @@
 import { t } from '#translate';
 import { createReadStream } from 'node:fs';
 import type { RecordSource } from '../features/logs/records.ts';
+import { restoredBytes } from '../files/excerpts/notesLog.ts';
 import { recogniseFile } from '../files/logFile.ts';
 import {
+  datedChunks,
   specificRefusalOf,
   detectGenericLog,
   detect,
@@ -10,6 +12,7 @@ import {
   headOf,
   partsIn,
   type Recognised,
+  sysstatReportIn,
 } from '../formats/detect.ts';
 import { type Clock, localClock, utcClock } from '../log/clock.ts';
 import type { Dialect } from '../log/format.ts';
@@ -49,9 +52,12 @@ export async function openStream(path: string, args: Arguments): Promise<LogInpu
   const firstBytes = plainHead(buffered.subarray(0, HEAD_BYTES));
   if (detect(headOf('', firstBytes, false))?.collector)
     buffered = await stream.peek(MAX_BUFFERED_BYTES, PAUSE_MS);
-  const text = bytesSource(plainHead(buffered));
+  const paste = stream.hasEnded ? restoredBytes(plainHead(buffered)) : undefined;
+  const text = bytesSource(paste ?? plainHead(buffered));
   const { head, verdict } = await recogniseFile('', text);
-  const recognised = 'found' in verdict ? verdict.found : detectGenericLog({ ...head, mayHideSources: true });
+  const report = sysstatReportIn(head)?.recognition;
+  const recognised =
+    'found' in verdict ? verdict.found : (report ?? detectGenericLog({ ...head, mayHideSources: true }));
   const inputName = path === STDIN_PATH ? 'standard input' : 'the piped input';
   if (!recognised)
     throw new UsageError(
@@ -85,7 +91,8 @@ export async function openStream(path: string, args: Arguments): Promise<LogInpu
         path,
       ),
     );
-  return [{ source, chunks: plainChunks(stream.all(), buffered) }];
+  const chunks = paste ? chunksOf(text) : plainChunks(stream.all(), buffered);
+  return [{ source, chunks: recognised === report ? datedChunks(chunks) : chunks }];
 }
 
 /** A stream whose beginning can be inspected before it is read. */

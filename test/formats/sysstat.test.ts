@@ -1,0 +1,92 @@
+import assert from 'node:assert/strict';
+import { describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { serverLog } from '../support/diagnosis.ts';
+import { LogFolder } from '../support/logFolder.ts';
+import { runCli } from '../support/terminal.ts';
+
+const banner = (date: string): string => `Linux 6.1.0-18-amd64 (zk-1) \t${date} \t_x86_64_\t(2 CPU)\n\n`;
+
+/** A report of `sar -W` with a heading at the first time, and a row at each of the others. */
+const swapping = (date: string, heading: string, ...times: readonly string[]): string =>
+  `${banner(date)}${heading}     pswpin/s pswpout/s\n${times.map((time) => `${time}         0.00    812.00\n`).join('')}Average:         0.00    812.00\n`;
+
+async function run(files: Readonly<Record<string, string | Buffer>>, ...args: readonly string[]) {
+  const folder = new LogFolder();
+  for (const [name, content] of Object.entries(files)) folder.write(name, content);
+  return runCli([...args, '--zone', 'UTC'], { cwd: folder.path });
+}
+
+const rowsOf = (json: string): string[] =>
+  json
+    .split('\n')
+    .filter(Boolean)
+    .map((text) => JSON.parse(text) as { line: number; time: string; message: string })
+    .map(({ line, time, message }) => `${line} ${time.slice(5, 19)} ${message}`);
+
+const rowsIn = async (report: string): Promise<string[]> =>
+  rowsOf((await run({ 'sar.txt': report }, 'records', 'sar.txt')).out);
+
+describe('a report of sysstat', () => {
+  const ROWS = ['4 03-24T23:59:59', '5 03-25T00:00:00'].map((row) => `${row} pswpin/s=0.00 pswpout/s=812.00`);
+  const REPORT = swapping('03/24/26', '23:59:58', '23:59:59', '00:00:00');
+
+  for (const [locale, report] of Object.entries({
+    C: REPORT,
+    American: swapping('03/24/2026', '11:59:58 PM', '11:59:59 PM', '12:00:00 AM'),
+    British: swapping('24/03/26', '23:59:58', '23:59:59', '00:00:00'),
+    German: swapping('24.03.2026', '23:59:58', '23:59:59', '00:00:00'),
+    Chinese: swapping('2026年03月24日', '23时59分58秒', '23时59分59秒', '00时00分00秒'),
+    ISO: swapping('2026-03-24', '23:59:58', '23:59:59', '00:00:00'),
+  }))
+    it(`is dated across midnight in the ${locale} locale`, async () =>
+      assert.deepEqual(await rowsIn(report), ROWS));
+
+  it('is read from a pipe, and compressed', async () => {
+    assert.deepEqual(rowsOf((await runCli(['records', '-', '--zone', 'UTC'], { input: REPORT })).out), ROWS);
+    const { out } = await run({ 'sar.gz': gzipSync(REPORT) }, 'merge', 'sar.gz');
+    assert.match(out, /2026-03-25 00:00:00\.000 UTC +zk-1 · \S+:5 +pswpin\/s=0\.00/);
+  });
+
+  it('begins each table of sar -A on the day of the banner', async () => {
+    const second = '\n23:59:58       proc/s\n23:59:59         1.00\n00:00:00         2.00\n';
+    assert.deepEqual((await rowsIn(REPORT + second)).slice(2), [
+      '9 03-24T23:59:59 proc/s=1.00',
+      '10 03-25T00:00:00 proc/s=2.00',
+    ]);
+  });
+
+  it('stays on its day if the clock is set back, and after a restart', async () => {
+    const report = `${swapping('03/24/26', '02:40:01', '02:50:01', '02:00:01')}\n09:12:30     LINUX RESTART\t(2 CPU)\n`;
+    assert.deepEqual((await rowsIn(report)).slice(1), [
+      '5 03-24T02:00:01 pswpin/s=0.00 pswpout/s=812.00',
+      '8 03-24T09:12:30 LINUX RESTART (2 CPU)',
+    ]);
+  });
+
+  it('keeps the arguments of a command, and reads Unix times', async () => {
+    const report = `${banner('03/24/26')}#      Time   PID  %CPU  Command\n 1774346400   811  97.0  java -Xmx1g\n`;
+    assert.deepEqual(await rowsIn(report), ['4 03-24T10:00:00 PID=811 %CPU=97.0 Command=java -Xmx1g']);
+  });
+
+  it('is correlated with a server, which settles the order of day and month', async () => {
+    for (const date of ['03/02/26', '02/03/26']) {
+      const files = {
+        'zk-1/zookeeper.log': serverLog(1, '10:01:00 INFO QuorumPeer: LOOKING'),
+        'zk-1/sar.txt': swapping(date, '10:00:58', '10:00:59', '10:01:00'),
+      };
+      const { out } = await run(files, 'correlate', '--at', 'zk-1/zookeeper.log:1', '.', '--all');
+      assert.match(out, /10:01:00\.000 UTC +5 +pswpin\/s=0\.00 pswpout\/s=812\.00/);
+    }
+  });
+
+  it('is not made of a banner alone', async () => {
+    const iostat = `${banner('03/24/26')}avg-cpu:  %user   %idle\n           1.00   99.00\n`;
+    assert.deepEqual(await rowsIn(iostat), []);
+  });
+
+  it('must be converted if it is binary', async () => {
+    const { err } = await run({ sa24: Buffer.from('96d575210c06010050010000', 'hex') }, 'records', 'sa24');
+    assert.match(err, /binary data of sysstat; convert it on its host with .*sar -A -t -f FILE/);
+  });
+});
