@@ -213,7 +213,7 @@ java.io.EOFException
 });
 
 it('explains a session expiry by a closed connection only if it belonged to that session', async () => {
-  const notesOn = async (id: string): Promise<string> =>
+  const wordsOn = async (id: string): Promise<string> =>
     (
       await diagnose(
         paste(
@@ -221,9 +221,11 @@ it('explains a session expiry by a closed connection only if it belonged to that
           '10:01:07 INFO ZooKeeperServer: Expiring session 0x100000a00000001, timeout of 6000ms exceeded',
         ),
       )
-    ).notes.join();
-  assert.match(await notesOn('0x100000a00000001'), /without closing its session/);
-  assert.doesNotMatch(await notesOn('0x100000a00000002'), /without closing its session/);
+    ).problems
+      .map(({ words }) => words)
+      .join();
+  assert.match(await wordsOn('0x100000a00000001'), /without closing its session/);
+  assert.doesNotMatch(await wordsOn('0x100000a00000002'), /without closing its session/);
 });
 
 it('says that a server found no leader only after a long wait for votes', async () => {
@@ -269,5 +271,68 @@ describe('an error printed by a start script or a four-letter command', () => {
       ),
       [],
     );
+  });
+});
+
+describe('a paste claims what its lines show', () => {
+  const client = (time: string, message: string): string =>
+    `2026-03-02 ${time} INFO [main-SendThread(zk-1:2181)] org.apache.zookeeper.ClientCnxn - ${message}\n`;
+  const TIMEOUT =
+    'Client session timed out, have not heard from server in 20003ms for sessionid 0x100021d7c6d0004';
+  const CLOSING = `${TIMEOUT}, closing socket connection and attempting reconnect`;
+  const OPENED = client(
+    '10:01:00,000',
+    'Socket connection established to zk-1/10.0.0.1:2181, initiating session',
+  );
+  const expiry = (time: string, id: number): string =>
+    `${time} INFO ZooKeeperServer: Expiring session 0x100021d7c6d000${id}, timeout of 30000ms exceeded`;
+
+  async function wordsOf(text: string): Promise<string> {
+    const { incidents, problems } = await diagnose({ 'paste.txt': text });
+    return [...incidents, ...problems].map(({ words }) => words).join('\n');
+  }
+
+  it("makes no server of a vote that may be the writer's own", async () => {
+    const words = await wordsOf(
+      `[2026-03-02 10:01:00,000] INFO Notification: my state:LOOKING; n.sid:3, n.state:LOOKING, n.leader:3, n.round:0x1, n.peerEpoch:0x2, n.zxid:0x200000001, message format version:0x2, n.config version:0x0 (org.apache.zookeeper.server.quorum.FastLeaderElection)
+[2026-03-02 10:01:00,010] WARN Cannot open channel to 1 at election address zk-1/10.0.0.1:3888 (org.apache.zookeeper.server.quorum.QuorumCnxManager)
+java.net.ConnectException: Connection refused
+`,
+    );
+    assert.match(words, /could not reach the election port of server 1/);
+    assert.doesNotMatch(words, /server 3/i);
+  });
+
+  it('does not blame the address for an open socket, whatever other threads log', async () => {
+    const other = client(
+      '10:01:05,000',
+      'Initiating client connection, connectString=zk-1:2181 sessionTimeout=30000 watcher=null',
+    );
+    assert.match(await wordsOf(OPENED + other + client('10:01:20,003', CLOSING)), /accepted the connection/);
+  });
+
+  it('states a stall between the two lines of a timeout', async () => {
+    const closedAt = (time: string): string => client('10:01:00,000', TIMEOUT) + client(time, CLOSING);
+    assert.match(await wordsOf(closedAt('10:01:12,000')), /client paused or froze for at least 12 s/);
+    assert.doesNotMatch(await wordsOf(closedAt('10:01:00,900')), /paused or froze/);
+    const twoTimeouts = client('10:01:00,000', CLOSING) + client('10:01:12,000', CLOSING);
+    assert.doesNotMatch(await wordsOf(twoTimeouts), /paused or froze/);
+  });
+
+  it('reports a few expiries, which are routine in whole logs', async () => {
+    const lines = [expiry('10:01:00', 1), expiry('10:01:00.001', 2)];
+    assert.match(await wordsOf(serverLog(3, ...lines)), /no ping was recorded for 30 s\. 2 sessions expired/);
+    await checkNoDiagnosis('client-silent/session', ensemble({ 3: lines }));
+  });
+
+  it('counts an exception above the first record', async () => {
+    const above = `java.net.NoRouteToHostException: No route to host
+\tat org.apache.zookeeper.ClientCnxnSocketNIO.doTransport(ClientCnxnSocketNIO.java:361)
+`;
+    const closed = client(
+      '10:01:00,002',
+      'Unable to read additional data from server sessionid 0x0, likely server has closed socket',
+    );
+    assert.match(await wordsOf(above + OPENED + closed), /could not reach[^]*during the handshake/);
   });
 });

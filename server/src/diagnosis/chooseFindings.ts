@@ -4,7 +4,10 @@ import type { Span } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { CauseCategory, IncidentCause, LineLocation } from '../protocol/incidents.ts';
 import { isSameLine } from '../protocol/lineLocation.ts';
+import { clientHandshake } from './rules/clientLog/handshake.ts';
 import { clientLogRules } from './rules/clientLog/index.ts';
+import { clientRefused } from './rules/clientLog/refused.ts';
+import { clientUnreachable } from './rules/clientLog/unreachable.ts';
 import { sessionRules } from './rules/sessions/index.ts';
 import { unknownDisruption } from './rules/unknown/session.ts';
 import {
@@ -83,7 +86,15 @@ function accountsForLine(finding: Claim, claim: Claim): boolean {
   );
 }
 
+/** The ways in which an attempt to connect fails. Each server of a connect string may fail in its own. */
+const FAILED_ATTEMPTS: ReadonlySet<string> = new Set([
+  clientHandshake.id,
+  clientRefused.id,
+  clientUnreachable.id,
+]);
+
 function isSameFault(finding: Claim, claim: Claim): boolean {
+  if (FAILED_ATTEMPTS.has(finding.id) && FAILED_ATTEMPTS.has(claim.id)) return finding.id === claim.id;
   if (isUnknownCause(claim) && isAboutClient(claim)) return gravityOf(finding) >= gravityOf(claim);
   const isAlike = isUnknownCause(claim) ? finding.id === claim.id : faultKey(finding) === faultKey(claim);
   return isAlike && finding.client === claim.client && mayShareServer(finding, claim);

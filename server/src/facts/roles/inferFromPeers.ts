@@ -5,6 +5,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import {
   type Cluster,
   isPartlyLogged,
+  periodAt,
   type Server,
   troublesBetween,
   USUAL_TIMING,
@@ -14,7 +15,13 @@ import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { failuresIn } from '../outages/outages.ts';
 import { silencesOf } from '../pauses/serverPauses.ts';
 import { combineRoles, hasUnloggedRoles } from './combineRoles.ts';
-import { followedLeaders, type FollowedTerm, signsOf, withLostLeaders } from './followedLeaders.ts';
+import {
+  type DatedPeerSign,
+  followedLeaders,
+  type FollowedTerm,
+  signsOf,
+  withLostLeaders,
+} from './followedLeaders.ts';
 import { differ } from './inferredRoles.ts';
 import { type Peer, type PeerObservation, observationsOf } from './peerObservations.ts';
 import { withoutRefusedJoins } from './refusedJoins.ts';
@@ -53,7 +60,7 @@ export async function inferFromPeers(
     const followed = withLostLeaders(followedLeaders(server.periods, signs, server.myid), signs, all);
     return {
       server,
-      signs,
+      signs: signs.filter((sign) => !mayBeOwnVote(sign, server)),
       followed: haveAllLogs ? followed : await withLateLosses(followed, server, control),
     };
   });
@@ -72,6 +79,12 @@ export async function inferFromPeers(
       (haveAllLogs ? [] : peers).flatMap(({ followed }) => followed.map((entry) => [entry.period, entry])),
     ),
   };
+}
+
+/** A server also receives its own votes. Without its id, only the vote of a leader that it is not is surely a peer's. */
+function mayBeOwnVote({ kind, at }: DatedPeerSign, server: Server): boolean {
+  if (server.myid !== undefined || kind === 'joined' || kind === 'ended') return false;
+  return kind !== 'leading' || periodAt(server, at)?.role === 'leading';
 }
 
 /** A server waits this long for better votes before it takes a role, in ms. */

@@ -31,17 +31,26 @@ export const failedAttempts = cached(({ events, client }: Disruption): readonly 
   // `events` starts at the first failure, so the event before that must be looked up in the client's whole
   // log.
   const [first] = events;
-  const precedingEvent = client && first && eventBefore(first, client);
-  return events.flatMap((event, index) => {
+  let previous = client && first && eventBefore(first, client);
+  while (client && previous && !isAboutSocket(previous)) previous = eventBefore(previous, client);
+  return events.flatMap((event) => {
     // An excerpt may begin with an attempt, whose session is then assumed to have been connected.
     const isAttempt = !event.wasConnected || event.kind === 'connect-timeout' || event.failure === 'tls';
-    const how =
-      isAttempt && !isStalledTransfer(event)
-        ? failureOf(event, events[index - 1] ?? precedingEvent)
-        : undefined;
+    const how = isAttempt && !isStalledTransfer(event) ? failureOf(event, previous) : undefined;
+    if (isAboutSocket(event)) previous = event;
     return how ? [{ how, ...event }] : [];
   });
 });
+
+/** What other threads log while a socket waits for its answer. */
+const OTHER_THREADS: ReadonlySet<ClientEvent['kind']> = new Set([
+  'requested',
+  'state-change',
+  'leadership-lost',
+  'paused',
+]);
+
+const isAboutSocket = ({ kind }: ClientEvent): boolean => !OTHER_THREADS.has(kind);
 
 /** Whether a request timed out on an established connection. kazoo words that like a failed attempt. */
 export const isStalledTransfer = ({ kind, wasConnected, text }: ClientEvent): boolean =>

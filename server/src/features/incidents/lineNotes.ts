@@ -51,7 +51,6 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineN
     const reason = sentences(whyHarmless(record), whoSentHttp(record, records)) || undefined;
     const meaning =
       reason ??
-      whyExpired(record, records) ??
       meaningOf(record) ??
       (isAlone && excerpts.length === 1 && warnings.includes(record) ? unknownMeaning() : undefined);
     if (meaning === undefined || notes.has(meaning)) continue;
@@ -135,22 +134,6 @@ function whyClosed({ kind, message, fields }: LogRecord): string | undefined {
         'What connected to the client port did not send a valid session request. Look for a Kafka client, a probe or a scanner that was given this port. Do not raise jute.maxbuffer.',
       )
     : t('The server closed a client connection because of this error.');
-}
-
-/** Explains a session's expiry if the previous line about it shows that the client closed its connection. */
-function whyExpired(expiry: LogRecord, records: readonly LogRecord[]): string | undefined {
-  const id = expiry.kind === 'session-expired' ? expiry.fields['sessionId'] : undefined;
-  const last = records.findLast(
-    (record) =>
-      record.line < expiry.line &&
-      record.kind !== 'client-disconnected' &&
-      textOfRecord(record).includes(String(id)),
-  );
-  return id !== undefined && last?.kind === 'client-hung-up'
-    ? t(
-        'The client closed its connection without closing its session, and did not reconnect in time. A program that exits without calling close() does that.',
-      )
-    : undefined;
 }
 
 /** Names the address that connected to the election port just before an HTTP request arrived there. */

@@ -53,7 +53,10 @@ export function occurrencesAt(
   cluster: Cluster,
   control: TaskControl,
 ): Promise<Occurrence[]> {
-  return mapConcurrently(problems, 1, async (problem) => {
+  // An expiry that only a server logged explains the lines of its own session, and no others.
+  const hasContext = (problem: Problem): boolean =>
+    disruptions.get(problem)?.some(([{ client }]) => client !== undefined) ?? true;
+  return mapConcurrently(problems.filter(hasContext), 1, async (problem) => {
     const finding = findings.get(problem);
     const group = disruptions.get(problem);
     const nearest = group

@@ -40,6 +40,7 @@ import {
   isSmallEnoughToAnalyse,
   sessionRecordsOf,
 } from './disruptions.ts';
+import { pastedExpiries } from './pastedExpiries.ts';
 import {
   alikeOccasions,
   findOccasions,
@@ -125,7 +126,9 @@ export async function disruptionProblems(
         other.from - USUAL_TIMING.timeoutMs <= disruption.to &&
         other.to >= disruption.from,
     );
-  const all = (await disruptionsOfClients(snapshot, incidents, control))
+  const ofClients = await disruptionsOfClients(snapshot, incidents, control);
+  const pasted = reported.length === 0 ? await pastedExpiries(snapshot, incidents, control) : [];
+  const all = [...ofClients, ...pasted]
     .filter((disruption) => disruption.from <= to && disruption.to >= from)
     .filter(({ reset }) => !reset?.start)
     // Diagnosing every reconnection after every outage would be slow.
@@ -373,6 +376,10 @@ function extentStatements(
         : repeatStatements(occasions, t('This happened {0} times.', count));
     return [...repeats, ...asStatements('impact', isAnonymous && whichClientText(client, cluster))];
   }
+  // Without their logs, the sessions may be those of several clients.
+  const sessions = occasions.flat().length;
+  if (!client && sessions > 1)
+    return asStatements('impact', t('{0} sessions expired in this way.', sessions));
   if (count === 1) {
     const lost =
       id === undefined

@@ -2,13 +2,14 @@ import { t } from '#translate';
 import { categoryOf, isOfClients } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { readEvidence } from '../../facts/evidence.ts';
-import { type Disruption, lossEvidence } from '../../facts/sessions/disruption.ts';
+import { type Disruption, expiryOf, lossEvidence } from '../../facts/sessions/disruption.ts';
 import { FAILURES } from '../../facts/sessions/episodes.ts';
 import { areTogether, canWitness, type Loss, lossOf } from '../../facts/sessions/witnesses.ts';
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import { asRedundant, asStatements, describedBy } from '../../incidents/statements.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { clientsOfLosses } from './clientFailures.ts';
@@ -53,7 +54,22 @@ export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occa
       ? [[main, ...others]]
       : members.map((member) => [member]);
   });
-  return withRetries(joined);
+  return withRetries(withExpiriesOfOneTick(joined));
+}
+
+/** Joins the sessions without a client's log that expired together and alike. The best explained one comes first. */
+function withExpiriesOfOneTick(occasions: readonly Occasion[]): Occasion[] {
+  const byTick = listsBy(occasions, (occasion) => {
+    const [main] = occasion;
+    const expiry = main.client ? undefined : expiryOf(main);
+    return expiry ? `${main.cause.id} ${Math.round(expiry.at / SAME_EVENT_MS)}` : occasion;
+  });
+  const countLines = ({ cause }: DiagnosedDisruption): number => cause.evidence.filter(Boolean).length;
+  return [...byTick.values()].map((alike) =>
+    alike.length > 1
+      ? (alike.flat().sort((a, b) => countLines(b) - countLines(a)) as [...Occasion])
+      : (alike[0] as Occasion),
+  );
 }
 
 /** Adds to a request that was too large the unexplained losses of its session that follow closely. */

@@ -34,14 +34,14 @@ export const clientFrozen: Rule = {
   doc: {
     title: 'The client did not run',
     evidence:
-      '`have not heard from server in` much more than two thirds of the session timeout, `Exceeded deadline by`, `We slept`, sessions of one process that notice different silences at once, or a client that notices nothing until after the expiry. No GC pause explains it.',
+      '`have not heard from server in` much more than two thirds of the session timeout, `Exceeded deadline by`, `We slept`, sessions of one process that notice different silences at once, seconds between the two lines of one timeout, or a client that notices nothing until after the expiry. No GC pause explains it.',
     lookalike:
       'A cut link. A running client notices the silence on time, after two thirds of the session timeout.',
     fix: "Check the client's host for swapping, CPU throttling, a suspended VM or a stopped process. For a JVM without a GC log, turn on GC logging first.",
   },
   async whyDisrupted(disruption, cluster) {
     const { client, from } = disruption;
-    const freeze = findFreeze(disruption, cluster);
+    const freeze = findFreeze(disruption, cluster) ?? freezeBetweenLines(disruption, cluster);
     if (!client || !freeze) return undefined;
     const { certainty, length, line, since, detail } = freeze;
     const isWithoutGc = line.isGc === false;
@@ -198,6 +198,26 @@ function freezeFromSilences(loss: ClientEvent, client: ClientLog): Freeze | unde
     line: loss,
     length: t('up to {0}', formatDuration(ms)),
     detail,
+  };
+}
+
+/** The two lines of one timeout are no further apart than this while the client runs, in ms. */
+const MAX_CLOSING_MS = 3_000;
+
+/** Detects a freeze between the two lines that one thread logs about a timeout. An outage explains that better. */
+function freezeBetweenLines(disruption: Disruption, cluster: Cluster): Freeze | undefined {
+  const [loss] = disruption.events;
+  if (loss?.kind !== 'read-timeout' || !loss.closing) return undefined;
+  const ms = loss.closing.at - loss.at;
+  if (ms <= MAX_CLOSING_MS || findCausingOutages(disruption, cluster).length > 0) return undefined;
+  return {
+    certainty: 'likely',
+    line: { ...loss, ...loss.closing },
+    length: t('at least {0}', formatDuration(ms)),
+    detail: t(
+      'A running client logs the two lines of a timeout at once. Here they are {0} apart.',
+      formatDuration(ms),
+    ),
   };
 }
 
