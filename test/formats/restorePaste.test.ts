@@ -113,6 +113,29 @@ describe('restoring a paste', () => {
     }
   });
 
+  it('keeps the second line of a message with its wrapped first line', async () => {
+    const pause = serverLog(
+      1,
+      '10:01:00 WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 9100ms',
+      "GC pool 'ParNew' had collection(s): count=1 time=9050ms",
+    );
+    const { problems } = await piped(retype(pause, 'wrapping between words', 5));
+    assert.deepEqual(
+      problems.map(({ words }) => words),
+      (await piped(pause)).problems.map(({ words }) => words),
+    );
+  });
+
+  it("restores an application's line beside those of a server", async () => {
+    const text = `2026-03-02 09:00:00,410 WARN  [JvmPauseMonitor] util.JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 52100ms
+GC pool 'ParNew' had collection(s): count=1 time=52310ms
+2026-03-02 09:00:01,000 FATAL [main] regionserver.HRegionServer: ABORTING region server rs-2
+${serverLog(1, '10:01:00 INFO QuorumPeer: tickTime set to 2000', '10:01:00 INFO QuorumPeer: minSessionTimeout set to -1')}`;
+    assert.deepEqual(causesIn(await piped(retype(text, 'wrapping between words', 5))), [
+      'jvm-pause/application',
+    ]);
+  });
+
   it('joins lines with a hanging indent', () => {
     const [line = ''] = SLOW_DISK.split('\n');
     assert.deepEqual(restored(...wrapAtWords(line, 72).join('\n    ').split('\n')), [line]);

@@ -27,5 +27,7 @@ export function mentionsZooKeeperLog(lines: readonly string[]): boolean {
 export function isZooKeeperLine(text: string): boolean {
   if (/\] GC\(\d+\) Pause /.test(text)) return true;
   const line = readLine(text.slice(0, MAX_LINE_LENGTH));
-  return line.kind === 'header' ? line.header.writer !== undefined : line.kind !== 'text';
+  return line.kind === 'header'
+    ? line.header.writer !== undefined || clientReader.parseLine(line.text, '') !== undefined
+    : line.kind !== 'text';
 }

@@ -13,7 +13,7 @@ export interface PastedLine extends Place {
   readonly isJoined?: true;
   /** Set if it belongs to the record above, as a line of a stack trace does. */
   readonly continues?: true;
-  /** Set if a person wrote it below a record, which it may seem to continue. */
+  /** Set if a person wrote it directly below a record, which it may seem to continue. */
   readonly isRemark?: true;
 }
 

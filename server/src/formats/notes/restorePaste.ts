@@ -103,12 +103,13 @@ function withoutDoubleSpacing(lines: readonly PastedLine[]): readonly PastedLine
 /** Java indents a frame, and pages drop that. */
 const BARE_FRAME = /^(?=at [\w$.<>/@]{1,300}\(|\.\.\. \d+ (?:more|common))/g;
 
-/** Puts each line of a stack trace directly below the line above it. */
+/** Puts each further line of a record, as of a stack trace, directly below the line above it. */
 function withWholeTraces(lines: readonly PastedLine[]): PastedLine[] {
   const kept: PastedLine[] = [];
   for (const line of lines) {
     const isTrace = STACK_TRACE.test(line.text.replace(/^[>\s]+/, '')) || FRAME.test(line.text);
-    const above = isTrace ? kept.findLastIndex((other) => !isBlank(other)) : -1;
+    const mayContinue = isTrace || isBelowWrap(line, kept.at(-1));
+    const above = mayContinue ? kept.findLastIndex((other) => !isBlank(other)) : -1;
     if (!belongsTo(line, kept[above])) {
       kept.push(line);
       continue;
@@ -118,6 +119,13 @@ function withWholeTraces(lines: readonly PastedLine[]): PastedLine[] {
   }
   return kept;
 }
+
+const isBelowWrap = (line: PastedLine, above: PastedLine | undefined): boolean =>
+  above !== undefined &&
+  line.line > above.line + 1 &&
+  !isBlank(line) &&
+  !isLogLine(line.text) &&
+  !endsRecord(line.text);
 
 /** After the frames of one exception, another begins a record of its own. */
 function belongsTo({ text }: PastedLine, above: PastedLine | undefined): boolean {
@@ -131,12 +139,13 @@ function belongsTo({ text }: PastedLine, above: PastedLine | undefined): boolean
 const REMARK =
   /^[>\s]*(?!(?:错误|原因|警告|信息|严重|异常|报错)[:：])\p{Script=Han}|(?:^|\s)(?:I|I'[dmv]e?|[Ww]e|[Mm]y|[Oo]ur)\s[a-z]|[a-z]\?$/u;
 
-/** Marks the sentences below a record of ZooKeeper. They may name errors that nothing logged. */
+/** Marks the sentences directly below a record of ZooKeeper. They may name errors that nothing logged. */
 function withRemarks(lines: readonly PastedLine[]): PastedLine[] {
   let header: string | undefined;
   return lines.map((line) => {
     const { text } = line;
     if (TIME.test(text)) header = text;
+    else if (isBlank(line) || FENCE.test(text)) header = undefined;
     if (header === undefined || header === text || !REMARK.test(text)) return line;
     const isLogged =
       STACK_TRACE.test(text.replace(/^[>\s]+/, '')) || (isLogLine(text) && !/\p{Script=Han}/u.test(text));

@@ -39,10 +39,13 @@ export function restoredDialect(
     return onLine.get(line)?.find((pasted) => pasted.line === line);
   };
   const isOwn = (text: string): boolean => !withText.has(text) || beginningOn(text) !== undefined;
-  const base = ownLinesOnly(mappedDialect(dialect, mappingOf(beginningOn)), isOwn);
+  const base = mappedDialect(dialect, mappingOf(beginningOn));
+  // The line on which a wrapped line begins stands for all of it.
+  const withoutRests = ownLinesOnly(base, isOwn);
   const isJoined = lines.some((pasted) => pasted.isJoined);
   return {
     ...base,
+    read: (...request) => withoutRests.read(...request),
     tokens(texts, index, firstLine = 0) {
       const line = firstLine + index;
       // The lines of a log that lost its line breaks are numbered from the end of the document.

@@ -85,14 +85,18 @@ const atColumn =
       ? ' '.repeat(Math.max(0, column - above.length))
       : undefined;
 
-const countKinds = (wraps: readonly Wrap[]): number =>
-  new Set(wraps.map(({ rest }) => rest.replace(/\d\w*/g, '0'))).size;
+const countKinds = (texts: readonly string[]): number =>
+  new Set(texts.map((text) => text.slice(-20).replace(/\d\w*/g, '0'))).size;
 
 /** Lines that were wrapped between words differ in length. One kind of line shows nothing, but for a usual width. */
 function seemsFixed({ wraps }: Unwrapping, column: number): boolean {
   const exact = wraps.filter(({ above, rest }) => above.length === column && !rest.startsWith('  '));
   if (exact.length * 2 <= wraps.length) return false;
-  return countKinds(exact) > 1 || TERMINAL_WIDTHS.includes(column) || exact.some(cutsWord);
+  return (
+    countKinds(exact.map(({ above }) => above)) > 1 ||
+    TERMINAL_WIDTHS.includes(column) ||
+    exact.some(cutsWord)
+  );
 }
 
 /** Whether a wrap is within a number, or before a mark that no word begins with. */
@@ -110,7 +114,7 @@ function isConvincing({ wraps, gain }: Unwrapping, width: number): boolean {
   if (gain !== 0) return gain > 0;
   // A program indents lines too.
   if (wraps.every(({ rest }) => rest.startsWith('  '))) return false;
-  if (countKinds(wraps) > 1) return !wraps.every(mayBeginSentence);
+  if (countKinds(wraps.map(({ rest }) => rest)) > 1) return !wraps.every(mayBeginSentence);
   return width <= MAX_USUAL_WIDTH && wraps.every(continuesSentence);
 }
 
