@@ -136,6 +136,12 @@ ${serverLog(1, '10:01:00 INFO QuorumPeer: tickTime set to 2000', '10:01:00 INFO 
     ]);
   });
 
+  it('joins a message that is an exception', () => {
+    const line =
+      '2026-03-02 10:01:00,000 ERROR [catalogue-worker-12] [shop eu] s.c.Registry java.io.IOException: the registry did not answer in time.';
+    assert.deepEqual(restored(...wrapAtWords(line, 72)), [line]);
+  });
+
   it('joins lines with a hanging indent', () => {
     const [line = ''] = SLOW_DISK.split('\n');
     assert.deepEqual(restored(...wrapAtWords(line, 72).join('\n    ').split('\n')), [line]);

@@ -164,6 +164,8 @@ function mayBeRest(text: string, above: string): boolean {
   return line.kind !== 'header' || line.header.timeOfDay === undefined;
 }
 
+/** The name of a logger before an exception shows that the line began above. */
+const LOGGER = /^(?:\w{1,40}\.){1,12}[A-Z][\w$]{1,120}:? (?:- )?$/;
 const CUT_FRAME = /^[>\s]*at$/;
 const CUT_DATE = /\d{4}-\d\d-\d\d$/;
 /** Matches the end of a line that cannot be complete. */
@@ -211,7 +213,8 @@ function gapBefore(rest: string, start: string, gap: string | undefined): string
   if (CUT_OFF.test(start) || CUT_FRAME.test(start)) return gap ?? ' ';
   const line = readLine(rest);
   const whole = `${start}${gap ?? ' '}${rest.trimStart()}`;
-  if (line.kind === 'exception') return gap !== undefined && completesMessage(start, whole) ? gap : undefined;
+  if (line.kind === 'exception' && !LOGGER.test(rest.slice(0, line.start)))
+    return gap !== undefined && completesMessage(start, whole) ? gap : undefined;
   if (line.kind === 'header' && (line.header.hasLevel || line.header.writer)) {
     // Only a prefix is left above: `2025-03-13 02:10:45,973 [main-SendThread(zk1:2181)]`.
     return /\d:\d\d:\d\d/.test(start) && !isKnown(start) ? gap : undefined;
