@@ -106,6 +106,8 @@ describe('restoring a paste', () => {
     for (const remark of [
       '磁盘没有报 No space left on device',
       'We never saw java.lang.OutOfMemoryError: Java heap space',
+      '\n磁盘没有满，不是 No space left on device，请问是什么原因？',
+      '\nThe disk is not full, so this is not No space left on device.',
     ]) {
       const text = `${DROPOUT}${remark}\n`;
       assert.deepEqual(causesIn(await piped(text)), causesIn(await piped(DROPOUT)));

@@ -10,14 +10,15 @@ import { withoutWraps } from './wrappedLines.ts';
 
 /**
  * Undoes what a web page, a mail or a terminal did to the lines of a log. Every reader of pasted text begins here.
- * A line that needs nothing is returned as it is. With `keepsRows`, no line is split.
+ * A line that needs nothing is returned as it is. With `isOneLog`, no line is split, and a record goes on after a
+ * blank line.
  */
-export function restorePaste(document: readonly string[], { keepsRows = false } = {}): PastedLine[] {
+export function restorePaste(document: readonly string[], { isOneLog = false } = {}): PastedLine[] {
   const pasted = document.map((text, line): PastedLine => ({ line, column: 0, text }));
   const plain = withoutMarkup(pasted.map(withPlainCharacters));
   const unwrapped = withoutWraps(withoutDoubleSpacing(plain));
-  const lines = withWholeTraces(keepsRows ? unwrapped : unwrapped.flatMap(withLineBreaks));
-  return withRemarks(lines).map((line) => {
+  const lines = withWholeTraces(isOneLog ? unwrapped : unwrapped.flatMap(withLineBreaks));
+  return withRemarks(lines, isOneLog).map((line) => {
     const text = document[line.line] ?? '';
     if (line.isJoined || !line.placeOf) return line;
     // Every reader copes with colours and trailing spaces.
@@ -36,7 +37,7 @@ export function restoredLog(
   { keepsRemarks = false } = {},
 ): PastedLine[] | undefined {
   if (isAsLogged(document) || !mentionsZooKeeperLog(document)) return undefined;
-  const all = restorePaste(document, { keepsRows: true }).filter((line) => !isBlank(line));
+  const all = restorePaste(document, { isOneLog: true }).filter((line) => !isBlank(line));
   const lines = keepsRemarks ? all : all.filter(({ isRemark }) => !isRemark);
   const numbers = lineNumbersOf(lines);
   const isChanged = ({ line, text }: PastedLine, at: number): boolean =>
@@ -139,14 +140,19 @@ function belongsTo({ text }: PastedLine, above: PastedLine | undefined): boolean
 const REMARK =
   /^[>\s]*(?!(?:错误|原因|警告|信息|严重|异常|报错)[:：])\p{Script=Han}|(?:^|\s)(?:I|I'[dmv]e?|[Ww]e|[Mm]y|[Oo]ur)\s[a-z]|[a-z]\?$/u;
 
-/** Marks the sentences directly below a record of ZooKeeper. They may name errors that nothing logged. */
-function withRemarks(lines: readonly PastedLine[]): PastedLine[] {
+/** A sentence without a label such as `Error:`. A message may have one too, but not after a blank line. */
+const SENTENCE = /^[A-Z][a-z']{0,20},? (?:[\w']{1,30},? ){3}[^\t]{0,1000}[.!]$/;
+
+/** Marks the sentences below a record of ZooKeeper. They may name errors that nothing logged. */
+function withRemarks(lines: readonly PastedLine[], isOneLog: boolean): PastedLine[] {
   let header: string | undefined;
-  return lines.map((line) => {
+  return lines.map((line, at) => {
     const { text } = line;
     if (TIME.test(text)) header = text;
-    else if (isBlank(line) || FENCE.test(text)) header = undefined;
-    if (header === undefined || header === text || !REMARK.test(text)) return line;
+    else if ((isBlank(line) && !isOneLog) || FENCE.test(text)) header = undefined;
+    if (header === undefined || header === text) return line;
+    const isOwnParagraph = isBlank(lines[at - 1]) && SENTENCE.test(text);
+    if (!isOwnParagraph && !REMARK.test(text)) return line;
     const isLogged =
       STACK_TRACE.test(text.replace(/^[>\s]+/, '')) || (isLogLine(text) && !/\p{Script=Han}/u.test(text));
     return !isLogged && isZooKeeperLine(header) ? { ...line, isRemark: true } : line;
