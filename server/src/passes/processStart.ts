@@ -1,9 +1,8 @@
 // A new process may log anything before the line that announces its start. Those lines are its lead-in.
-import { LF } from '../log/ascii.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
-import { MAX_HEADER_BYTES, parseHeaderLine, stampBefore } from '../reading/records/nearbyHeaders.ts';
+import { linesIn, parseHeaderLine, stampBefore, windowsBefore } from '../reading/records/nearbyHeaders.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 
 /** Where one process ends in a log, and the next begins. */
@@ -19,6 +18,7 @@ export interface ProcessBoundary {
 
 /** A process announces its start within this time of its first line, in ms. */
 const MAX_LEAD_IN_MS = 15_000;
+const MAX_LEAD_IN_RECORDS = 200;
 /** The classes that launch a server. They stand in for the main thread if the layout names no threads. */
 const LAUNCH_CLASSES = /^(?:ManagedUtil|QuorumPeerConfig|QuorumPeerMain|DatadirCleanupManager)$/;
 /** Begins the lines of Bitnami's start script, which are records if a collector dated them. */
@@ -71,21 +71,26 @@ export async function readBoundary(
 ): Promise<ProcessBoundary> {
   const after = await stampBefore(source, dialect, byteOffset);
   if (after === undefined || !isJustBefore(after, stamp)) return { after };
-  const from = Math.max(0, byteOffset - MAX_HEADER_BYTES);
-  const bytes = new Uint8Array(byteOffset - from);
-  const leadIn: Stamp[] = [];
-  let end = await source.read(bytes, from);
-  while (end > 1) {
-    const start = bytes.lastIndexOf(LF, end - 2) + 1;
-    const record = parseHeaderLine(bytes.subarray(start, end - 1), dialect, from + start, 0);
-    if (!record || !Number.isFinite(record.stamp)) break;
-    if (!mayLeadIn(record) || dialect.servers?.roleChange(record)) break;
-    leadIn.unshift(record.stamp);
-    end = start;
-  }
+  const leadIn = await leadInBefore(source, dialect, byteOffset);
+  const [first] = leadIn;
   return boundaryOf(
-    leadIn.length > 0 ? await stampBefore(source, dialect, from + end) : after,
-    leadIn,
+    first ? await stampBefore(source, dialect, first.byteOffset) : after,
+    leadIn.map((record) => record.stamp),
     stamp,
   );
+}
+
+/** Reads the records directly above a start that may lead in to it. */
+async function leadInBefore(source: ByteSource, dialect: Dialect, start: number): Promise<LogRecord[]> {
+  const finder = dialect.headerFinder();
+  const leadIn: LogRecord[] = [];
+  for await (const { bytes, offset } of windowsBefore(source, dialect, start))
+    for (const line of linesIn(bytes).reverse()) {
+      if (finder.isFromOtherLog?.(bytes, line.start, line.end)) continue;
+      const record = parseHeaderLine(bytes.subarray(line.start, line.end), dialect, offset + line.start, 0);
+      if (!record || !Number.isFinite(record.stamp) || leadIn.length === MAX_LEAD_IN_RECORDS) return leadIn;
+      if (!mayLeadIn(record) || dialect.servers?.roleChange(record)) return leadIn;
+      leadIn.unshift(record);
+    }
+  return leadIn;
 }

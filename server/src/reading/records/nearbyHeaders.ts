@@ -2,7 +2,7 @@ import { LF } from '../../log/ascii.ts';
 import type { Dialect } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { ByteSource } from '../source/byteSource.ts';
+import { type ByteSource, bytesAt } from '../source/byteSource.ts';
 import { byteOrderMark } from '../text/lines.ts';
 
 /** The maximum number of bytes that are read of a header line, or searched for a nearby one. */
@@ -52,13 +52,59 @@ export async function lineAfter(source: ByteSource, near: number): Promise<numbe
 
 const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 
-/** The initial search distance, which covers most records with their stack trace, and the maximum one. */
-const INITIAL_DISTANCE = 4 << 10;
+/** The first window covers most records with their stack trace. Each further one is larger. */
+const FIRST_WINDOW_BYTES = 4 << 10;
+/** The largest window, and how many bytes of a log's own lines are searched. */
 const MAX_DISTANCE = 1 << 20;
 
+/** Some whole lines of a file, and the byte at which they begin. */
+interface Window {
+  readonly bytes: Buffer;
+  readonly offset: number;
+}
+
 /**
- * Finds the last timestamp before the line that starts at a byte. Undefined if there is none within a MiB.
- * A dialect that converts stamps by line needs the number of that `line`. Rejects with an I/O error.
+ * Reads backwards from the line that starts at a byte, through a MiB of a log's lines. In a shared file, the lines
+ * of other logs do not count. Rejects with an I/O error.
+ */
+export async function* windowsBefore(
+  source: ByteSource,
+  dialect: Dialect,
+  offset: number,
+): AsyncGenerator<Window> {
+  const finder = dialect.headerFinder();
+  const needle = dialect.prefix?.needle;
+  let ownBytes = 0;
+  let size = FIRST_WINDOW_BYTES;
+  for (let to = offset; to > 0 && ownBytes < MAX_DISTANCE; size = Math.min(4 * size, MAX_DISTANCE)) {
+    const from = Math.max(0, to - size);
+    const read = await bytesAt(source, from, to - from);
+    const first = from === 0 ? 0 : read.indexOf(LF) + 1 || read.length;
+    const bytes = read.subarray(first);
+    if (bytes.length === 0 && (size === MAX_DISTANCE || from === 0)) return;
+    to = from + first;
+    // Converting stamps needs the number of all lines in between.
+    if (needle && !dialect.restamp && !bytes.includes(Buffer.from(needle))) continue;
+    yield { bytes, offset: to };
+    for (const { start, end } of linesIn(bytes))
+      if (!finder.isFromOtherLog?.(bytes, start, end)) ownBytes += end + 1 - start;
+  }
+}
+
+/** Lists the lines of some bytes, without their line feeds. */
+export function linesIn(bytes: Uint8Array): { readonly start: number; readonly end: number }[] {
+  const lines = [];
+  for (let start = 0, end: number; start < bytes.length; start = end + 1) {
+    end = bytes.indexOf(LF, start);
+    if (end < 0) end = bytes.length;
+    lines.push({ start, end });
+  }
+  return lines;
+}
+
+/**
+ * Finds the last timestamp before the line that starts at a byte. Undefined if there is none within a MiB of the
+ * log's own lines. A dialect that converts stamps by line needs the number of that `line`. Rejects with an I/O error.
  */
 export async function stampBefore(
   source: ByteSource,
@@ -66,23 +112,15 @@ export async function stampBefore(
   offset: number,
   line?: number,
 ): Promise<Stamp | undefined> {
-  for (let distance = INITIAL_DISTANCE; ; distance *= 4) {
-    const from = Math.max(0, offset - distance);
-    const bytes = new Uint8Array(offset - from);
-    const all = bytes.subarray(0, await source.read(bytes, from));
-    const first = from === 0 ? 0 : all.indexOf(LF) + 1;
-    const finder =
-      dialect.restamp && line !== undefined
-        ? dialect.headerFinder(Math.max(0, line - all.subarray(first).filter((byte) => byte === LF).length))
-        : dialect.headerFinder();
-    let last: Stamp | undefined;
-    for (let start = first; start < all.length;) {
-      const lineFeed = all.indexOf(LF, start);
-      const end = lineFeed < 0 ? all.length : lineFeed;
-      const at = finder.stampAt(all, start + byteOrderMark(all, start, end), end);
-      if (Number.isFinite(at)) last = stamp(at);
-      start = end + 1;
-    }
-    if (last !== undefined || from === 0 || distance >= MAX_DISTANCE) return last;
+  let firstLine = dialect.restamp && line;
+  for await (const { bytes } of windowsBefore(source, dialect, offset)) {
+    const lines = linesIn(bytes);
+    firstLine &&= Math.max(0, firstLine - lines.length);
+    const finder = dialect.headerFinder(firstLine);
+    const last = lines
+      .map(({ start, end }) => finder.stampAt(bytes, start + byteOrderMark(bytes, start, end), end))
+      .findLast(Number.isFinite);
+    if (last !== undefined) return stamp(last);
   }
+  return undefined;
 }
