@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { jsonLog } from '../../server/src/files/archives/exportedLog.ts';
-import { rearrangedLog } from '../../server/src/files/archives/rearrangedLog.ts';
+import { convertJson, convertLines, writeLog } from '../../server/src/files/archives/exportedLog.ts';
 import { Damaged } from '../../server/src/decoders/unpack/limits.ts';
 import { damagedText } from './damagedLogs.ts';
 import { type Property, property } from './property.ts';
@@ -9,7 +8,7 @@ import { type Property, property } from './property.ts';
 async function linesOf(json: string): Promise<string[]> {
   const pieces: Uint8Array[] = [];
   try {
-    for await (const piece of jsonLog(Buffer.from(json))) pieces.push(piece);
+    for await (const piece of writeLog(convertJson, Buffer.from(json))) pieces.push(piece);
   } catch (error) {
     if (!(error instanceof Damaged)) throw error;
   }
@@ -53,7 +52,7 @@ export const exportProperties: readonly Property[] = [
   property('a reversed log keeps every line', damagedText(TRACE), async (text) => {
     const bytes = Buffer.from(`${text}\n`);
     const pieces: Uint8Array[] = [];
-    for await (const piece of rearrangedLog(bytes, {})) pieces.push(piece);
+    for await (const piece of writeLog(convertLines, bytes)) pieces.push(piece);
     const sorted = (all: Buffer): string[] => all.toString('latin1').split('\n').sort();
     assert.deepEqual(sorted(Buffer.concat(pieces)), sorted(bytes));
   }),

@@ -1,5 +1,24 @@
+import { Damaged } from '../../server/src/decoders/unpack/limits.ts';
+import { type Converter, writeLog } from '../../server/src/files/archives/exportedLog.ts';
+import { exportKindOf } from '../../server/src/files/archives/exports.ts';
+import { textSource } from '../../server/src/reading/source/byteSource.ts';
 import type { Files } from './diagnosis.ts';
 import { isServerLog } from './recordedRuns.ts';
+
+/** Converts an export to its log. What is missing follows in parentheses. */
+export async function convertedText(convert: Converter, text: string): Promise<string> {
+  let log = '';
+  try {
+    for await (const piece of writeLog(convert, Buffer.from(text))) log += Buffer.from(piece).toString();
+    return log;
+  } catch (error) {
+    if (!(error instanceof Damaged)) throw error;
+    return `${log}(${error.message})`;
+  }
+}
+
+export const isExport = async (text: string): Promise<boolean> =>
+  (await exportKindOf(textSource(text))) !== undefined;
 
 /** A line of a server log, as a collector stores it. */
 export interface LineEvent {

@@ -1,21 +1,12 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { csvLineOrder, csvLog } from '../../server/src/files/archives/exportedLog.ts';
-import { exportKindOf } from '../../server/src/files/archives/exports.ts';
+import { convertCsv } from '../../server/src/files/archives/exportedLog.ts';
+import { convertedText, isExport } from '../support/exports.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 import { openEditor } from '../support/testEditor.ts';
 
-/** Converts a CSV text to a log, and appends any error. */
-async function logOf(csv: string): Promise<string> {
-  let text = '';
-  try {
-    for await (const piece of csvLog(Buffer.from(csv))) text += Buffer.from(piece).toString();
-    return text;
-  } catch (error) {
-    return `${text}(${(error as Error).message})`;
-  }
-}
+const logOf = (csv: string): Promise<string> => convertedText(convertCsv, csv);
 
 const isoTime = (second: number): string => `2023-10-24T02:32:3${second}.000Z`;
 const record = (second: number, message: string): string =>
@@ -112,17 +103,20 @@ describe('a CSV file', () => {
     );
   });
 
-  it('is not an export without a header or without log records', () => {
+  it('is not an export without a header or without log records', async () => {
     const texts = [
       csv(ROWS.toReversed()),
       `time,message\n${isoTime(1)},restarted zk-1\n${isoTime(2)},raised the heap\n`,
       `Lines of zk-1, zk-2\n${record(1, 'a')}\n${record(2, 'b')}\n`,
     ];
-    for (const text of texts) assert.equal(exportKindOf(Buffer.from(text)), undefined, text);
+    for (const text of texts) assert.equal(await isExport(text), false, text);
   });
 
   it('maps each line of its log to its CSV line', async () =>
-    assert.deepEqual(await csvLineOrder(Buffer.from(PLAIN)), [6, 5, 2, 3, 4, 1]));
+    assert.deepEqual(
+      Array.from((await convertCsv(Buffer.from(PLAIN))).lines, ({ line }) => line),
+      [6, 5, 2, 3, 4, 1],
+    ));
 
   it('is detected as the log that it contains, and keeps its hovers', async () => {
     const kibana = csv([

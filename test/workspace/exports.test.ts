@@ -3,9 +3,7 @@ import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { jsonLog } from '../../server/src/files/archives/exportedLog.ts';
-import { exportKindOf } from '../../server/src/files/archives/exports.ts';
-import { rearrangedLog } from '../../server/src/files/archives/rearrangedLog.ts';
+import { convertJson, convertLines } from '../../server/src/files/archives/exportedLog.ts';
 import {
   bundleRequests,
   type Correlation,
@@ -14,22 +12,14 @@ import {
   type RecordsAnswer,
 } from '../../server/src/protocol/index.ts';
 import { incident } from '../support/ensemble.ts';
+import { convertedText, isExport } from '../support/exports.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { connectClient } from '../support/lspClient.ts';
 import { runCli } from '../support/terminal.ts';
 import { openEditor } from '../support/testEditor.ts';
 
-/** Converts a JSON export to log text. If that fails, appends the error message in parentheses. */
-async function logOf(json: string): Promise<string> {
-  let text = '';
-  try {
-    for await (const piece of jsonLog(Buffer.from(json))) text += Buffer.from(piece).toString();
-    return text;
-  } catch (error) {
-    return `${text}(${(error as Error).message})`;
-  }
-}
+const logOf = (json: string): Promise<string> => convertedText(convertJson, json);
 
 const pretty = (value: unknown): string => JSON.stringify(value, undefined, 2);
 const isoTime = (second: number): string => `2023-10-24T02:32:3${second}.000Z`;
@@ -110,7 +100,7 @@ describe('a JSON export', () => {
   for (const [name, shape] of Object.entries(shapes))
     it(`is read in the shape of ${name}`, async () => {
       for (const json of [pretty(shape), JSON.stringify(shape)]) {
-        assert.ok(exportKindOf(Buffer.from(json)));
+        assert.ok(await isExport(json));
         assert.equal(
           await logOf(json),
           `zk-1 | ${isoTime(1)} line 1\nzk-0 | ${isoTime(2)} line 2\nzk-1 | ${isoTime(3)} line 3\n`,
@@ -126,13 +116,10 @@ describe('a JSON export', () => {
     );
   });
 
-  it('is not confused with a JSON Lines log or a configuration', () => {
+  it('is not confused with a JSON Lines log or a configuration', async () => {
     const line = `${JSON.stringify({ time: isoTime(1), log: 'LOOKING' })}\n`;
     const texts = [line.repeat(4), `{"time":"20\n${line.repeat(4)}`, pretty({ name: 'x', version: '1.0.0' })];
-    assert.deepEqual(
-      texts.map((text) => exportKindOf(Buffer.from(text))),
-      [undefined, undefined, undefined],
-    );
+    assert.deepEqual(await Promise.all(texts.map(isExport)), [false, false, false]);
   });
 });
 
@@ -175,7 +162,11 @@ describe('the command line, given a JSON export', () => {
     });
     const { out, err } = await runCli(['records', '.'], { cwd: path });
     assert.equal(out, '');
-    assert.equal(err.match(/not read: the JSON has log lines in an unsupported structure/g)?.length, 2, err);
+    assert.equal(
+      err.match(/not read: the JSON has log lines, but no field that is known to hold the message/g)?.length,
+      2,
+      err,
+    );
   });
 
   it('rejects an export that is too large, and says what to do', async () => {
@@ -202,11 +193,8 @@ it('names the limit for a CSV export above it, instead of reading it newest firs
 });
 
 describe('a log with its newest line first', () => {
-  const reversed = async (lines: readonly string[]): Promise<string[]> => {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of rearrangedLog(Buffer.from(lines.join('\n')), {})) pieces.push(piece);
-    return Buffer.concat(pieces).toString().split('\n').slice(0, -1);
-  };
+  const reversed = async (lines: readonly string[]): Promise<string[]> =>
+    (await convertedText(convertLines, lines.join('\n'))).split('\n').slice(0, -1);
   const [early, late] = [`${isoTime(1)} INFO early`, `${isoTime(3)} INFO late`];
 
   for (const [name, record] of Object.entries({

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { exportKindOf } from '../../server/src/files/archives/exports.ts';
+import { convertJson, writeLog } from '../../server/src/files/archives/exportedLog.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Files } from '../support/diagnosis.ts';
 import { EXPORTS, type LineEvent, lineEvents } from '../support/exports.ts';
@@ -60,7 +60,7 @@ describe('the lines of one millisecond', () => {
     }));
     const bytes = Buffer.from(EXPORTS['export.json'](events));
     let text = '';
-    for await (const piece of exportKindOf(bytes)!.write(bytes, {})) text += Buffer.from(piece).toString();
+    for await (const piece of writeLog(convertJson, bytes)) text += Buffer.from(piece).toString();
     return names.toSorted((a, b) => text.indexOf(LINES[a]) - text.indexOf(LINES[b])).join(' ');
   }
 

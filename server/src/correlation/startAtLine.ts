@@ -5,6 +5,7 @@ import { isFromOtherProgram, isLog, type LogFile } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { partAt } from '../files/partAt.ts';
 import type { LogRecord } from '../log/record.ts';
+import type { CorrelateParams } from '../protocol/correlation.ts';
 import { waitUpTo } from '../reading/promises.ts';
 import { recordAt } from '../reading/records/recordAt.ts';
 import type { TaskControl } from '../reading/yielder.ts';
@@ -19,17 +20,17 @@ import { timeInNotes } from './timeInNotes.ts';
 /**
  * Finds where a correlation from a 0-based line starts: at its record, or at its timestamp in any other text.
  * `text` replaces the content on disk. Undefined if there is neither. Rejects with {@link CannotAnswer} if the
- * line has many messages of an export.
+ * line has many messages of an export, and no `character` selects one.
  */
 export async function startAtLine(
   snapshot: Snapshot,
-  { uri, line, text }: { readonly uri: string; readonly line: number; readonly text?: string },
+  { uri, line, character, text }: Extract<CorrelateParams, { uri: string }>,
   control?: TaskControl,
 ): Promise<CorrelationStart | undefined> {
   const file = snapshot.findAny(uri);
   const log = file && isLog(file) ? file : undefined;
   if (!log && file?.convertedUri !== undefined) {
-    const message = await resolveExportLine(snapshot, file, line, control);
+    const message = await resolveExportLine(snapshot, file, { line, character }, control);
     if (message) return message;
     const name = snapshot.nameOf(file.convertedUri);
     throw new CannotAnswer(t('This line is not a single log message. Correlate from a line of {0}.', name));

@@ -1,8 +1,8 @@
 // A line that begins no record continues the one above it. That is wrong for the lines found here, so an answer
 // from their log needs a warning.
+import { fieldsIn } from '../log/fieldNames.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { isServerLine } from './embeddedServer.ts';
-import { findField } from './layouts/json.ts';
 import { jsonValuesIn } from './layouts/jsonLine.ts';
 import { FRAME, loggerTextStart, STACK_TRACE } from './layouts/loggerTextStart.ts';
 import { outerWrapperOf } from './layouts/wrappers.ts';
@@ -10,7 +10,7 @@ import { hasServerSign } from './zookeeper/serverSigns.ts';
 
 /** Whether a logger began a record on a line, in any layout. */
 function isHeader(line: string): boolean {
-  const text = findField(jsonValuesIn(line) ?? [], 'message')?.text ?? line;
+  const text = fieldsIn(jsonValuesIn(line) ?? []).message?.text ?? line;
   return !FRAME.test(text) && loggerTextStart(text) !== undefined;
 }
 

@@ -92,6 +92,7 @@ export function findOrigins<Log extends PlacedLog>(all: readonly Log[]): Map<Log
 /** A container outside a pod is both host and program. A path on the host suggests the program. */
 function statedOrigin({ stated = {}, server, folders, stem, fileName }: PlacedLog): Origin {
   const host = server ?? stated.host ?? '';
+  if (stated.program === 'syslog') return { host };
   if (stated.file === undefined || stated.program) return { host, program: stated.program ?? host };
   const names = folders.map(({ name }) => name).filter((name) => `/${stated.file}`.includes(`/${name}/`));
   const program =

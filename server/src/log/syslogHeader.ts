@@ -1,5 +1,6 @@
 // The one reader of who wrote a syslog line. A record's message has the same form whatever its line has:
 // `host program[pid]: text`.
+import { fieldsIn } from './fieldNames.ts';
 
 /** An abbreviated month in any locale: `Okt`, `déc.`, `окт`, `10月`, `十月`. In GBK, `月` is two invalid bytes. */
 export const LOCAL_MONTH = String.raw`(?:\d\d?(?:[月월]|\ufffd{2})|[一二三四五六七八九十]{1,2}月|[A-Za-z\u00c0-\u04ff]{3,5}\.?)`;
@@ -29,8 +30,9 @@ const HOST = String.raw`[\w.-]{1,255}`;
 const DATE = String.raw` ?\S{1,12} {1,2}\d\d? \d\d:\d\d:[\d.]{2,12}|\d{4}-\d\d-\d\dT\S{8,24}|[A-Z][a-z]{2} [\d-]{10} [\d:]{8} \S{3,5}|\d{10}\.\d{6}`;
 /** A column such as `daemon.info`, before or after the host. */
 const FACILITY = String.raw`(?:[<[]?(?:kern|user|mail|daemon|auth|authpriv|syslog|cron|local\d)[.: ](?:emerg|alert|crit|err|error|warn|warning|notice|info|debug)[>\]:]? )?`;
+/** rsyslog writes no colon if it received the line as RFC 5424. */
 const TRADITIONAL = new RegExp(
-  String.raw`^(?:<\d{1,3}>)?(${DATE}) ${FACILITY}(${HOST}) ${FACILITY}([^\s[]{1,80})(?:\[(\d{1,10})\])?:(?: |$)`,
+  String.raw`^(?:<\d{1,3}>)?(${DATE}) ${FACILITY}(${HOST}) ${FACILITY}([^\s[]{1,80})(?:\[(\d{1,10})\]:?|:)(?: |$)`,
 );
 /** rsyslog's imfile sends a tag as it is configured, which is often without a colon. */
 const WITHOUT_COLON = new RegExp(
@@ -64,7 +66,8 @@ const withoutNil = (field = '-'): string => (field === '-' ? '' : field);
 function readText(line: string): SyslogLine | undefined {
   const parts = partsOf(line, TRADITIONAL.exec(line) ?? RFC_5424.exec(line));
   const bare = parts ? undefined : readWithoutColon(line);
-  return bare && LOGGED_TEXT.test(bare.text) && !LEVEL.test(bare.tag) ? bare : parts;
+  const isConfirmed = bare && (LOGGED_TEXT.test(bare.text) || bare.tag === 'kernel' || bare.tag === 'sudo');
+  return isConfirmed && !LEVEL.test(bare.tag) ? bare : parts;
 }
 
 /** Reads a line whose tag has no colon, in a file that is known to be a syslog. */
@@ -82,21 +85,35 @@ function readJson(line: string): SyslogLine | undefined {
   if (!line.includes('"MESSAGE"') && !line.includes('"programname"')) return undefined;
   try {
     const json = JSON.parse(line) as Record<string, unknown>;
-    return fromJournalFields((name) => {
-      const value = json[name];
-      // The journal writes a text with control characters as an array of bytes.
-      if (Array.isArray(value) && typeof value[0] === 'number') return Buffer.from(value).toString();
-      return typeof value === 'string' ? value : undefined;
-    });
+    // Elasticsearch wraps each record.
+    const record = Object.entries(json['_source'] ?? json);
+    return fromFields(record.flatMap(([name, value]: [string, unknown]) => textField(name, value)));
   } catch {
     return undefined;
   }
 }
 
+interface TextField {
+  readonly name: string;
+  readonly text: string;
+}
+
+function textField(name: string, value: unknown): TextField | [] {
+  // The journal writes a text with control characters as an array of bytes.
+  if (Array.isArray(value) && typeof value[0] === 'number')
+    return { name, text: Buffer.from(value).toString() };
+  return typeof value === 'string' ? { name, text: value } : [];
+}
+
+function exportedField(line: string): TextField {
+  const at = line.indexOf('=');
+  return { name: line.slice(0, Math.max(0, at)), text: line.slice(at + 1) };
+}
+
 /** Reads the record that some lines begin with. `journalctl -o export` has a line for each field. */
 export const readSyslogEntry = (lines: readonly string[]): SyslogLine | undefined =>
   /^__(?:CURSOR|REALTIME_TIMESTAMP)=/.test(lines[0] ?? '')
-    ? fromJournalFields((name) => lines.find((line) => line.startsWith(`${name}=`))?.slice(name.length + 1))
+    ? fromFields(lines.map(exportedField))
     : readSyslogLine(lines[0] ?? '');
 
 /** Reads the records in a piece of a syslog. */
@@ -108,16 +125,19 @@ export function syslogEntriesIn(text: string): SyslogLine[] {
   return entries.flatMap((entry) => readSyslogEntry(entry.split('\n')) ?? []);
 }
 
-/** Reads the fields by the journal's names, or else those of syslog-ng or rsyslog. */
-const fromJournalFields = (field: (name: string) => string | undefined): SyslogLine => ({
-  date:
-    field('__REALTIME_TIMESTAMP') ?? field('ISODATE') ?? field('timereported') ?? field('@timestamp') ?? '',
-  host: field('_HOSTNAME') ?? field('HOST') ?? field('hostname') ?? field('host') ?? '',
-  tag: field('SYSLOG_IDENTIFIER') ?? field('_COMM') ?? field('PROGRAM') ?? field('programname') ?? '',
-  pid: withoutNil(field('_PID') ?? field('SYSLOG_PID') ?? field('PID') ?? field('procid')),
-  text: field('MESSAGE') ?? (field('msg') ?? field('message'))?.replace(/^ /, '') ?? '',
-  priority: field('PRIORITY') ?? field('syslogseverity') ?? '',
-});
+function fromFields(values: readonly TextField[]): SyslogLine {
+  const { time, source, program, pid, message, priority } = fieldsIn(values);
+  const text = message?.text ?? '';
+  return {
+    date: time?.text ?? '',
+    host: source?.text ?? '',
+    tag: program?.text ?? '',
+    pid: withoutNil(pid?.text),
+    // rsyslog keeps the space that followed the tag.
+    text: message?.name === 'MESSAGE' ? text : text.replace(/^ /, ''),
+    priority: priority?.text ?? '',
+  };
+}
 
 /** Restores the tabs before a text, which rsyslog writes as `#011`. */
 export const withTabs = (text: string): string =>
@@ -131,6 +151,10 @@ const HOST_PROGRAM = /^(?:kernel|sudo|su|systemd(?:-logind)?|rsyslogd|ansible-[\
 
 /** Whether a program is one of those on any host that may log without a process id. */
 export const isHostProgram = (tag: string): boolean => HOST_PROGRAM.test(tag);
+
+/** Whether a program's lines are about its host: what ran, started and ended there. */
+export const isSystemProgram = (tag: string): boolean =>
+  isHostProgram(tag) || /^(?:systemd-[a-z-]{1,30}|crond?|anacron|sshd|chronyd|ntpd)$/i.test(tag);
 
 export type SyslogMessage = Readonly<Record<'host' | 'program' | 'pid' | 'text', string>>;
 

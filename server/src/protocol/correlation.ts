@@ -9,9 +9,11 @@ export type * from './verdicts.ts';
 
 /**
  * Asks what all logs recorded around a line or a time. `text` is the content of a document that is neither on
- * disk nor synchronised, such as lines pasted into a plain text editor.
+ * disk nor synchronised, such as lines pasted into a plain text editor. `character` selects a message in an
+ * export that has many on one line.
  */
-export type CorrelateParams = CorrelateOptions & ({ uri: string; line: number; text?: string } | TypedTime);
+export type CorrelateParams = CorrelateOptions &
+  ({ uri: string; line: number; character?: number; text?: string } | TypedTime);
 
 export interface TypedTime {
   time: string;

@@ -9,10 +9,9 @@ import { isInFolder } from '../files/fileUris.ts';
 import { isLog } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import { only } from '../log/listsBy.ts';
-import { parseBundleUri } from '../protocol/documentUris.ts';
+import { bundleUri, parseBundleUri } from '../protocol/documentUris.ts';
 import { looksLikeTime } from '../protocol/enteredTime.ts';
 import { filesByName, isNamedBy, shortNamesOf } from '../workspace/places.ts';
-import { resolveLine } from '../workspace/resolveLine.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 import { displayPath, warn } from './display.ts';
@@ -118,18 +117,12 @@ async function resolveStartLine(
   const log = uris.map((uri) => snapshot.findAny(uri)).find((file) => file && isLog(file));
   const isFile = statSync(path, { throwIfNoEntry: false })?.isFile() === true;
   const known = log?.uri ?? (isFile ? uriOfPath(path) : uris.find((uri) => snapshot.findAny(uri)));
-  const uri = known ?? findByName(name, line, snapshot) ?? uris.find((other) => parseBundleUri(other));
-  if (uri === undefined)
+  const named = known ?? findByName(name, line, snapshot) ?? uris.find((other) => parseBundleUri(other));
+  if (named === undefined)
     throw new UsageError(
       `--at ${name}:${line + 1}: ${name} not found in the current folder or the specified paths`,
     );
-  // A compressed file is an archive with one log, and may itself be in an archive.
-  const compressed = only(
-    snapshot.logs.filter(
-      (candidate) => parseBundleUri(candidate.uri)?.file === uri || candidate.uri.startsWith(`${uri}%21/`),
-    ),
-  );
-  if (!log && compressed && isArchiveName(path)) return resolveLine(snapshot, compressed, line);
+  const uri = (!log && isArchiveName(path) && onlyFileIn(named, snapshot)) || named;
   const file = snapshot.findAny(uri);
   if (file && !isLog(file) && !isNote(uri)) {
     const at = await (
@@ -142,6 +135,18 @@ async function resolveStartLine(
   if (isNote(path)) throw new UsageError(`${displayPath(uri)}:${line + 1} has no date and time`);
   const reason = [...unusable, ...snapshot.nonLogFiles].find((other) => other.uri === uri)?.reason;
   throw new UsageError(`${displayPath(uri)} is not in a supported log format${reason ? `: ${reason}` : ''}`);
+}
+
+/** Finds the file in a compressed one, which may itself be in an archive. A converted export lies deeper. */
+function onlyFileIn(archive: string, snapshot: Snapshot): string | undefined {
+  const { file, inside } = parseBundleUri(archive) ?? { file: archive, inside: [] };
+  const entries = [...snapshot.logs, ...snapshot.otherLogs].flatMap(({ uri }) => {
+    const location = parseBundleUri(fileOf(uri));
+    const isInside = location?.file === file && inside.every((name, at) => name === location.inside[at]);
+    return (isInside && location.inside[inside.length]) || [];
+  });
+  const entry = only([...new Set(entries)]);
+  return entry && bundleUri({ file, inside: [...inside, entry] });
 }
 
 const MAX_CANDIDATES = 10;

@@ -29,7 +29,7 @@ export async function detectInArchive(path: string, settings: Settings): Promise
 }
 
 /**
- * Whether a file is a JSON or CSV export. A newest-first log is converted too, but keeps its name, and does
+ * Whether a file is a JSON or CSV export. A log that is out of order is converted too, but keeps its name, and does
  * not count.
  */
 const isExport = (file: LogFile | Unusable): boolean =>

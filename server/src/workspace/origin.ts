@@ -156,4 +156,5 @@ export const isHostLog = (log: LogFile, snapshot: Snapshot): boolean =>
   !isFromExcerpts(log) &&
   (originOf(log.uri, snapshot).program === undefined ||
     ACTION_LOG.test(stemOf(log)) ||
+    log.recognition.wrapsSyslog === true ||
     Boolean(snapshot.ensembleIfBuilt?.roster.statedHosts.get(log.uri)?.length));

@@ -1,7 +1,7 @@
-import { lineOrderOf } from '../files/archives/exports.ts';
+import { type Origins, originsOf } from '../files/archives/exports.ts';
 import { toLineOfLog } from '../files/excerpts/documentLines.ts';
 import { findOriginal } from '../files/excerpts/findOriginal.ts';
-import { isLog, type LogFile, type Unusable } from '../files/logFile.ts';
+import { isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
 import { partAt } from '../files/partAt.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -16,7 +16,7 @@ export interface LineOfLog {
 
 /**
  * Maps a line of a file to the log that is analysed in its place. That is one of several logs in the file,
- * the converted copy of an export or newest-first log, or the original that notes quote. Rejects if the file
+ * the converted copy of an export, or the original that notes quote. Rejects if the file
  * cannot be read.
  */
 export async function resolveLine(
@@ -32,33 +32,50 @@ export async function resolveLine(
     return original ? { ...original, isCopy: true } : { log: excerpt, line: ownLine };
   }
   return (
-    (await resolveExportLine(snapshot, file, line, control)) ?? {
+    (await resolveExportLine(snapshot, file, { line }, control)) ?? {
       log: await partAt(file, line, control),
       line,
     }
   );
 }
 
+/** Messages on one line that were collected within this time, in ms, count as one moment. */
+const MAX_BATCH_MS = 5_000;
+
 /**
- * Maps a line of an export to its converted log. Undefined for other files, and if messages share the line.
- * Rejects if the file cannot be read.
+ * Maps a place in an export to its converted log. Undefined for other files, and if messages of different times
+ * share the line and no `character` selects one. Rejects if the file cannot be read.
  */
 export async function resolveExportLine(
   snapshot: Snapshot,
   file: LogFile | Unusable,
-  line: number,
+  { line, character }: { readonly line: number; readonly character?: number | undefined },
   control?: TaskControl,
 ): Promise<LineOfLog | undefined> {
-  const converted = file.convertedUri === undefined ? undefined : snapshot.findAny(file.convertedUri);
+  const found = file.convertedUri === undefined ? undefined : snapshot.findAny(file.convertedUri);
+  const converted = found && orGenericLog(found);
   if (!converted || !isLog(converted) || !file.read) return undefined;
-  const order = orders.get(file) ?? (await file.read((source) => lineOrderOf(source, control)));
-  orders.set(file, order);
-  if (order.length === 0) return undefined;
-  // A line belongs to the last message that begins on or above it, and a header to the first.
-  const first = order.reduce((min, origin) => Math.min(min, origin));
-  const start = order.reduce((last, origin) => (origin <= line && origin > last ? origin : last), first);
-  return resolveLine(snapshot, converted, order.indexOf(start), control);
+  const origins = knownOrigins.get(file) ?? (await file.read((source) => originsOf(source, control)));
+  knownOrigins.set(file, origins);
+  const times =
+    character === undefined ? origins.filter((origin) => origin.line === line).map(({ time }) => time) : [];
+  if (origins.length === 0 || times.some((time) => Math.abs(time - (times[0] ?? time)) > MAX_BATCH_MS))
+    return undefined;
+  return resolveLine(snapshot, converted, indexAt(origins, { line, column: character ?? 0 }), control);
 }
 
-/** Caches the order of each export's lines, because finding it reads the whole file. */
-const orders = new WeakMap<LogFile | Unusable, readonly number[]>();
+type Place = Pick<Origins[number], 'line' | 'column'>;
+
+const byPlace = (a: Place, b: Place): number => a.line - b.line || a.column - b.column;
+
+/** Finds the last message that begins at or before a place, or else the first one on its line or in the file. */
+function indexAt(origins: Origins, place: Place): number {
+  const sorted = origins.toSorted(byPlace);
+  const before = sorted.findLast((origin) => byPlace(origin, place) <= 0);
+  const onLine = before?.line === place.line ? before : sorted.find(({ line }) => line === place.line);
+  const start = onLine ?? before ?? sorted[0];
+  return origins.findIndex((origin) => start && byPlace(origin, start) === 0);
+}
+
+/** Finding the origins reads the whole file. */
+const knownOrigins = new WeakMap<LogFile | Unusable, Origins>();

@@ -2,9 +2,14 @@ import { t } from '#translate';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 
 /** The bytes of one object or list in a JSON text, `end` excluded. */
-export interface JsonEntry {
+export interface JsonRange {
   readonly start: number;
   readonly end: number;
+}
+
+export interface JsonEntry extends JsonRange {
+  /** For a line of Loki or a record of OTLP: the objects that describe its whole list, the nearest first. */
+  readonly labels?: readonly JsonRange[];
 }
 
 /** The entries of a JSON text, and why some may be missing, for display after the file name. */
@@ -20,6 +25,10 @@ interface OpenContainer {
   /** The number of entries found before it started. */
   readonly earlierEntries: number;
   hasMessage: boolean;
+  /** The name of the member that is being read. */
+  member?: string;
+  /** The labels of the entries below it. They are shared, because the member that has them may come last. */
+  labels?: JsonRange[];
   /** Whether it is `{"field": "@message", …}`, which makes the list around it an entry. */
   isMessageField?: boolean;
 }
@@ -35,15 +44,15 @@ const MAX_NAME_LENGTH = 16;
 /** How many bytes are scanned between yields. */
 const BYTES_PER_YIELD = 1 << 18;
 
-const [QUOTE, BACKSLASH, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST] = Buffer.from('"\\{}[]');
+const [QUOTE, BACKSLASH, OPEN_OBJECT, CLOSE_OBJECT, OPEN_LIST, CLOSE_LIST, COLON] = Buffer.from('"\\{}[]:');
 
 /**
  * Finds the objects that hold a message, in one or several concatenated JSON texts. Rejects with the signal's
  * reason.
  *
  * They may be at the top level or in lists at any depth. `isMessage` recognises the name of a message field.
- * A list of fields (CloudWatch Logs Insights) and a stream (Loki) are also entries. In a truncated text, the
- * complete entries are found.
+ * A list of fields (CloudWatch Logs Insights), a pair of time and line (Loki) and a record of OTLP are also
+ * entries. In a truncated text, the complete entries are found.
  */
 export async function jsonEntries(
   bytes: Buffer,
@@ -59,13 +68,14 @@ export async function jsonEntries(
       const end = endOfString(bytes, at);
       const inner = open.at(-1);
       if (inner && !inner.isList && end - at <= MAX_NAME_LENGTH) noteMember(inner, bytes, at, end, isMessage);
+      else if (inner) inner.member = '';
       at = end;
     } else if (byte === OPEN_OBJECT || byte === OPEN_LIST) {
       open.push({ start: at, isList: byte === OPEN_LIST, earlierEntries: entries.length, hasMessage: false });
       if (open.length > MAX_DEPTH)
         return { entries, problem: t('the JSON is nested more than {0} levels deep', MAX_DEPTH) };
     } else if (byte === CLOSE_OBJECT || byte === CLOSE_LIST) {
-      close(open, entries, at + 1);
+      close(open, entries, bytes, at + 1);
       if (entries.length === MAX_ENTRIES)
         return { entries, problem: t('only the first {0} entries were read', MAX_ENTRIES) };
     }
@@ -80,14 +90,36 @@ export async function jsonEntries(
  * Closes the innermost object or list. If an object with a message is a member of another object, that parent
  * counts as having the message. Any other container with a message becomes an entry.
  */
-function close(open: OpenContainer[], entries: JsonEntry[], end: number): void {
+function close(open: OpenContainer[], entries: JsonEntry[], bytes: Buffer, end: number): void {
   const closed = open.pop();
   const outer = open.at(-1);
+  if (closed && outer && !closed.isList && LABELS.has(outer.member ?? ''))
+    (outer.labels ??= []).push({ start: closed.start, end });
+  const labels = closed && outer?.isList && labelsOfListed(open, bytes, closed.start);
+  if (labels) {
+    entries.splice(closed.earlierEntries, Infinity, { start: closed.start, end, labels });
+    return;
+  }
   if (closed?.isMessageField && outer?.isList) outer.hasMessage = true;
   if (!closed?.hasMessage) return;
   if (outer && !outer.isList && !closed.isList) outer.hasMessage = true;
   else if (entries.length - closed.earlierEntries < MIN_IN_ENVELOPE)
     entries.splice(closed.earlierEntries, Infinity, { start: closed.start, end });
+}
+
+const LABELS = new Set(['stream', 'scope', 'resource']);
+
+/** Returns the labels of the item that begins at `start` in the innermost list, if that is one of Loki or OTLP. */
+function labelsOfListed(
+  open: readonly OpenContainer[],
+  bytes: Buffer,
+  start: number,
+): JsonRange[] | undefined {
+  const owner = open.at(-2);
+  if (owner?.member === 'logRecords') return [...(owner.labels ?? []), ...(open.at(-4)?.labels ?? [])];
+  const isPair =
+    owner?.member === 'values' && /^\[\s*"\d{19}"/.test(bytes.toString('latin1', start, start + LOOKAHEAD));
+  return isPair ? (owner.labels ??= []) : undefined;
 }
 
 /** Returns the offset of a string's closing quotation mark, or the end of the bytes if there is none. */
@@ -112,10 +144,10 @@ function noteMember(
   isMessage: (name: string) => boolean,
 ): void {
   const name = bytes.toString('latin1', start + 1, end);
-  if (name !== 'field' && name !== 'values' && !isMessage(name)) return;
+  if (bytes[end + 1] === COLON || bytes[end + 2] === COLON) object.member = name;
+  if (name !== 'field' && !isMessage(name)) return;
   const value = bytes.toString('latin1', end + 1, end + LOOKAHEAD);
-  if (name === 'values') object.hasMessage ||= /^ ?: ?\[\s*\[\s*"\d{19}"/.test(value);
-  else if (name === 'field') object.isMessageField ||= isMessage(/^ ?: ?"([^"]*)"/.exec(value)?.[1] ?? '');
+  if (name === 'field') object.isMessageField ||= isMessage(/^ ?: ?"([^"]*)"/.exec(value)?.[1] ?? '');
   else {
     const [opening, list] = /^ ?: ?(\[\s*)?"/.exec(value) ?? [];
     if (opening === undefined) return;

@@ -5,7 +5,7 @@ import { ATTACHMENT_FORMATS, type AttachmentKind } from '../../zookeeper/attachm
 import { type Attachment, modifiedAt, type RawLine } from '../../files/attachment.ts';
 import { linesOfAttachment } from '../../files/attachmentLines.ts';
 import { folderOwnerOf } from '../../files/genericFolder.ts';
-import { readingProblem } from '../../files/logFile.ts';
+import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
@@ -86,20 +86,30 @@ export const hasSystemLog = (server: Server, cluster: Cluster): boolean =>
     (file) => file.kind === 'system-log' && ownerOf(file, cluster)?.node === server.node,
   );
 
-/** The hosts' own lines in the syslogs that a server writes to. */
-const sharedSyslogs = cached(({ otherLogs = [], ensemble }: Cluster): Attachment[] =>
+/** The hosts' own lines in the syslogs that a server writes to, and in exports. */
+const sharedSyslogs = cached(({ otherLogs = [], ensemble: { roster } }: Cluster): Attachment[] =>
   otherLogs
-    .filter(({ log: { uri } }) => isRemainder(uri) && ensemble.roster.statedHosts.get(uri)?.length)
-    .filter(({ log }) => !ensemble.roster.attachments.some(({ uri }) => uri === fileOf(log.uri)))
-    .map(({ log }) => ({
+    .map(({ log }) => log)
+    .filter(
+      ({ uri, recognition }) =>
+        recognition.wrapsSyslog ?? (isRemainder(uri) && roster.statedHosts.get(uri)?.length),
+    )
+    .filter(
+      (log) => !roster.attachments.some(({ uri, kind }) => uri === fileOf(log.uri) && kind === 'system-log'),
+    )
+    .map((log) => ({
       kind: 'system-log',
       margin: '',
       uri: log.uri,
       name: nameOf(log),
       path: log.path,
       read: (use) => log.read(use),
+      ...(log.recognition.wrapsSyslog && { textOf: (line: string) => ownTextOf(log, line) }),
     })),
 );
+
+const ownTextOf = ({ isOwn, dialect }: LogFile, line: string): string =>
+  isOwn?.(line) === false ? '' : (dialect.unwrap?.(line).text ?? line);
 
 const contentOf = cached((file: Attachment) => linesOfAttachment(file));
 const modifiedOf = cached((file: Attachment) => modifiedAt(file));

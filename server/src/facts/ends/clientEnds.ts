@@ -6,7 +6,7 @@ import { type AttachedFile, attachmentsOf } from '../attachments/attachments.ts'
 import type { Cluster } from '../cluster.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
 import { endsOfClientContainer } from './docker.ts';
-import { END_ORDER, type EndReport, REPORT_SLACK_MS } from './endReport.ts';
+import { END_ORDER, type EndReport, isServerUnit, REPORT_SLACK_MS } from './endReport.ts';
 import { endInOutput, isCrashOfServer, timeLineOf } from './jvm.ts';
 import { endsOfClientPod } from './kubernetes.ts';
 import { anyLogEndsWith, ENDING_WORD, lastErrorIn, lastRecordsOf } from './lastRecords.ts';
@@ -142,6 +142,10 @@ const endsOnHostOf = cached(async (client: ClientLog, cluster: Cluster): Promise
   const words = new Set(wordsOf(`${names} ${knownProgram?.name ?? ''}`.replaceAll(/zookeeper/gi, ' ')));
   const isOwn = (unit: string): boolean =>
     wordsOf(unit).length > 0 && wordsOf(unit).every((word) => words.has(word));
+  // In a syslog or an export, a client has only a tag, such as `hbase` for the unit `hbase-regionserver`.
+  const tag = wordsOf(log.stated?.program ?? '');
+  const hasTag = (unit: string): boolean =>
+    tag.length > 0 && !isServerUnit(unit) && tag.every((word) => wordsOf(unit).includes(word));
   const timeOf = (line: ClientEnd['line'] | undefined): Instant | undefined =>
     line && parseLineTime(line, { server: undefined, clock }, cluster);
   const isJvm = library === 'Java' || library === 'Curator';
@@ -149,8 +153,12 @@ const endsOnHostOf = cached(async (client: ClientLog, cluster: Cluster): Promise
     const isHostLog = isBeside(client, file);
     return file.ends
       .filter((end) => isHostLog || (host !== '' && withoutDomain(end.host) === host))
-      .filter(({ unit, killed }) => (unit ? isOwn(unit) : isJvm && killed?.isJava))
-      .map((end) => ({ ...end, ...timesOf(end, timeOf), mayBeOfOther: end.killed !== undefined }));
+      .filter(({ unit, killed }) => (unit ? isOwn(unit) || hasTag(unit) : isJvm && killed?.isJava))
+      .map((end) => ({
+        ...end,
+        ...timesOf(end, timeOf),
+        mayBeOfOther: end.killed !== undefined || !isOwn(end.unit),
+      }));
   });
   const crashes = (isJvm ? await crashesOf(cluster) : [])
     .filter((file) => log.uri.startsWith(`${folderOf(file.uri)}/`) && !isCrashOfServer(file))

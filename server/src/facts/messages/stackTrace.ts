@@ -56,7 +56,11 @@ async function readLinesBelow({ server, uri, line }: Message): Promise<string> {
   const { bytes, offset, firstLine, headerLines } = (await blockAt(log, blockOfLine(timeIndex, line))).block;
   const headerLine = line - firstLine;
   const nextHeaderLine = headerLines.find((other) => other > headerLine);
-  return sectionOf(bytes, offset, firstLine)
-    .lines.slice(headerLine + 1, nextHeaderLine)
+  const lines = sectionOf(bytes, offset, firstLine).lines.slice(headerLine, nextHeaderLine);
+  // A collector may have joined the stack trace to its message, or put other logs' lines in between.
+  return lines
+    .filter((text) => log.isOwn?.(text) !== false)
+    .flatMap((text) => (log.dialect.unwrap?.(text).text ?? text).split('\n'))
+    .slice(1)
     .join('\n');
 }

@@ -40,7 +40,7 @@ export async function locateRecord(
     file &&
     (await (isLog(file)
       ? resolveLine(latest, file, requested, control)
-      : resolveExportLine(latest, file, requested, control)));
+      : resolveExportLine(latest, file, { line: requested }, control)));
   if (found) {
     const { log, line } = found;
     const analysed = findLogOrDataFile(await allDatedLogs(snapshot, control), log.uri);

@@ -25,6 +25,7 @@ import {
   namesLog,
   shownTemplateTest,
   storedTemplateTest,
+  withConvertedLogs,
   withPodNames,
   withSplitLogs,
 } from './storedFilters.ts';
@@ -63,8 +64,8 @@ export async function withFilter<Result>(
     const named = {
       servers: servers.filter((name) => !unknown.includes(name)),
       notServers: withPodNames(options.notServers, isKnown),
-      logs: withSplitLogs(options.logs, uris),
-      notLogs: withSplitLogs(options.notLogs, uris),
+      logs: withSplitLogs(withConvertedLogs(options.logs, snapshot), uris),
+      notLogs: withSplitLogs(withConvertedLogs(options.notLogs, snapshot), uris),
     };
     filter = new RecordFilter(
       { ...options, ...named, pinned: [...pinned, ...evidence] },

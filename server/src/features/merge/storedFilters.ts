@@ -6,6 +6,7 @@ import type { Dialect } from '../../log/format.ts';
 import { readSyslogEntry } from '../../log/syslogHeader.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 import { podOfFolder } from '../../workspace/nodes/stated.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
 
 /** Builds the test for the records that have one of some templates. */
 export function storedTemplateTest(
@@ -71,8 +72,15 @@ export function namesLog(uris: readonly string[], uri: string, lines: readonly s
   return [uri, fileOf(uri), former].some((name) => uris.includes(name));
 }
 
+/** Adds the URIs in the sorted copy of a file, which used to be read as it was. */
+export const withConvertedLogs = (stored: readonly string[] = [], snapshot: Snapshot): string[] =>
+  stored.flatMap((uri) => {
+    const converted = snapshot.find(fileOf(uri))?.convertedUri;
+    return converted === undefined ? uri : [uri, converted + uri.slice(fileOf(uri).length)];
+  });
+
 /** Replaces the URI of a host in an export or a syslog by those of its programs, which used to be one log. */
-export const withSplitLogs = (stored: readonly string[] = [], present: readonly string[]): string[] =>
+export const withSplitLogs = (stored: readonly string[], present: readonly string[]): string[] =>
   stored.flatMap((uri) =>
     present.includes(uri)
       ? uri

@@ -11,6 +11,7 @@ import { entrySource, type TarEntry } from '../../decoders/unpack/tar.ts';
 import { type CompressionFormat, unpackStream } from '../../decoders/unpack/unpackers.ts';
 import { withinLimits } from '../../decoders/unpack/withinLimits.ts';
 import type { ZipEntry } from '../../decoders/unpack/zip.ts';
+import { writeLog } from './exportedLog.ts';
 import { type ExportKind, wholeExport } from './exports.ts';
 import type { UnpackInto, UnpackedBytes, UnpackedStore } from './unpackedStore.ts';
 
@@ -145,7 +146,7 @@ export function exportedContent(
   limits = BUNDLE_LIMITS,
 ): Content {
   const unpack = withinLimits(async function* (source, control) {
-    yield* kind.write(await wholeExport(source), control);
+    yield* writeLog(kind.convert, await wholeExport(source), control);
   });
   const content = storedContent(`${parent.key}\nexport`, parent, identity, unpack, {
     store,

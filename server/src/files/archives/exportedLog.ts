@@ -1,117 +1,187 @@
+// The one path from an export to its log: decode the entries, put them in order, and write them as lines.
 import { t } from '#translate';
+import { jsonEntries, type JsonRange, MAX_ENTRIES } from '../../decoders/unpack/jsonEntries.ts';
+import { Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
 import {
   CsvMessages,
   csvTableIn,
+  cutText,
+  type ExportedLine,
   exportedLines,
   type ExportedMessage,
-  isMessageName,
-  messagesInJson,
-} from '../../formats/detect.ts';
+  fieldsInJson,
+  HEAD_BYTES,
+  headOf,
+  lineDecoder,
+  type LineEntry,
+  linesInOrder,
+  messageOfFields,
+  missingHostText,
+  storageOf,
+  unknownJsonText,
+} from '../../formats/exports.ts';
 import { LF } from '../../log/ascii.ts';
+import { isNameOf } from '../../log/fieldNames.ts';
+import type { FileHead } from '../../log/format.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
-import { jsonEntries, MAX_ENTRIES } from '../../decoders/unpack/jsonEntries.ts';
-import { Damaged } from '../../decoders/unpack/limits.ts';
-import { fileHeadOf, strayTracesText } from './rearrangedLog.ts';
 
-/** The messages of an export. `problem` says why some are missing, for display after the file name. */
-interface ExportedMessages {
-  readonly messages: readonly ExportedMessage[];
-  readonly problem: string | undefined;
+/** An export as a log. */
+export interface ConvertedLog {
+  readonly lines: Iterable<ExportedLine>;
+  /** How many entries the export has. */
+  readonly count: number;
+  readonly hasStrayTraces: boolean;
+  /** Why entries are missing or cannot be used, for display after the file name. */
+  readonly problems: readonly (string | undefined)[];
 }
+
+/** Reads the whole of an export in one syntax. Rejects with LimitReached or the signal's reason. */
+export type Converter = (bytes: Buffer, control?: TaskControl) => Promise<ConvertedLog>;
 
 /** How many characters or bytes are processed at a time. */
 const CHUNK_SIZE = 1 << 16;
 
-/**
- * Converts the messages of a JSON export to a log. If some are unreadable, it yields the others and then
- * throws {@link Damaged}. Rejects with the signal's reason.
- */
-export async function* jsonLog(bytes: Buffer, control: TaskControl = {}): AsyncGenerator<Uint8Array> {
-  yield* logOf(await readJson(bytes, control));
-}
-
-/** Like {@link jsonLog}, for a CSV export. */
-export async function* csvLog(bytes: Buffer, control: TaskControl = {}): AsyncGenerator<Uint8Array> {
-  yield* logOf(await readCsv(bytes, control));
-}
-
-/** For each line that {@link csvLog} writes, the 0-based line of the CSV that it comes from. */
-export async function csvLineOrder(bytes: Buffer, control: TaskControl = {}): Promise<number[]> {
-  const { lines } = exportedLines((await readCsv(bytes, control)).messages);
-  return Array.from(lines, ({ line, index }) => line + index);
-}
-
-/** Like {@link csvLineOrder}, for JSON. Empty if its messages share lines. */
-export async function jsonLineOrder(bytes: Buffer, control: TaskControl = {}): Promise<number[]> {
-  const { messages } = await readJson(bytes, control);
-  if (messages.some(({ line }, at) => line === messages[at - 1]?.line)) return [];
-  return Array.from(exportedLines(messages).lines, ({ line }) => line);
-}
-
-function* logOf({ messages, problem }: ExportedMessages): Generator<Uint8Array> {
-  let chunk = '';
-  const { lines, hasStrayTraces } = exportedLines(messages);
+/** Writes the log of an export. If something is missing, it yields the rest and then throws {@link Damaged}. */
+export async function* writeLog(
+  convert: Converter,
+  bytes: Buffer,
+  control?: TaskControl,
+): AsyncGenerator<Uint8Array> {
+  const { lines, count, hasStrayTraces, problems } = await convert(bytes, control);
+  let chunk: Uint8Array[] = [];
+  let size = 0;
   for (const { text } of lines) {
-    chunk += text;
-    if (chunk.length < CHUNK_SIZE) continue;
-    yield Buffer.from(chunk);
-    chunk = '';
+    chunk.push(typeof text === 'string' ? Buffer.from(text) : text, LINE_END);
+    size += text.length;
+    if (size < CHUNK_SIZE) continue;
+    yield Buffer.concat(chunk);
+    chunk = [];
+    size = 0;
   }
-  yield Buffer.from(chunk);
-  const problems = [problem, hasStrayTraces && strayTracesText()].filter(Boolean);
-  if (problems.length > 0) throw new Damaged(problems.join(t('; ')));
+  yield Buffer.concat(chunk);
+  const ends =
+    bytes.toString('utf8', 0, END_BYTES) + bytes.toString('utf8', Math.max(0, bytes.length - END_BYTES));
+  const all = [cutText(ends, count), ...problems, hasStrayTraces && strayTracesText()].filter(Boolean);
+  if (all.length > 0) throw new Damaged(all.join(t('; ')));
 }
 
-const tooMany = (messages: readonly ExportedMessage[]): ExportedMessages => ({
-  messages: messages.slice(0, MAX_ENTRIES),
-  problem: t('only the first {0} entries were read', MAX_ENTRIES),
-});
+const LINE_END = Buffer.of(LF);
+/** An export states its limit or total within this many bytes of one end. */
+const END_BYTES = 4 << 10;
 
-async function readJson(bytes: Buffer, control: TaskControl): Promise<ExportedMessages> {
-  const { entries, problem } = await jsonEntries(bytes, isMessageName, control);
-  const yielder = new Yielder(control);
-  const messages: ExportedMessage[] = [];
-  let skipped = 0;
-  let line = 0;
-  let lineEnd = bytes.indexOf(LF);
-  for (const { start, end } of entries) {
-    for (; lineEnd >= 0 && lineEnd < start; line++) lineEnd = bytes.indexOf(LF, lineEnd + 1);
-    for (const message of messagesInJson(bytes.toString('utf8', start, end))) {
-      if (!message) skipped++;
-      else if (messages.push({ ...message, line: line + (message.line ?? 0) }) > MAX_ENTRIES)
-        return tooMany(messages);
-      await yielder.yieldIfDue();
-    }
-  }
-  const isPartial = skipped > 0 || messages.length === 0;
-  return { messages, problem: problem ?? (isPartial ? unknownJsonText() : undefined) };
-}
-
-export const unknownJsonText = (): string =>
+const strayTracesText = (): string =>
   t(
-    'the JSON has log lines in an unsupported structure. Export CSV with a header row, or one record per line',
+    "some stack traces could not be matched to their messages, so causes and durations may be wrong. Export again with the pod or host and with nanoseconds, or use the servers' log files",
   );
 
-async function readCsv(bytes: Buffer, control: TaskControl): Promise<ExportedMessages> {
+/** Returns the head of a file, given all its bytes or its first ones. */
+export const fileHeadOf = (bytes: Uint8Array): FileHead =>
+  headOf('', bytes.subarray(0, HEAD_BYTES), bytes.length < HEAD_BYTES);
+
+const MAX_LINES = 5_000_000;
+
+/** Reads a file with an entry on each line. Its log has the same lines, in written order. */
+export const convertLines: Converter = async (bytes, control = {}) => {
+  const head = fileHeadOf(bytes);
+  const decode = lineDecoder(head);
+  const yielder = new Yielder(control);
+  const all: LineEntry[] = [];
+  const starts = [0];
+  for (let start = 0; start < bytes.length;) {
+    if (all.length === MAX_LINES) throw new LimitReached(t('the file has more than {0} lines', MAX_LINES));
+    const lineFeed = bytes.indexOf(LF, start);
+    const end = lineFeed < 0 ? bytes.length : lineFeed;
+    all.push(decode(bytes.toString('utf8', start, end).trimEnd(), all.length));
+    starts.push((start = end + 1));
+    if (all.length % LINES_PER_YIELD === 0) await yielder.yieldIfDue();
+  }
+  const { entries, hasStrayTraces } = linesInOrder(all, storageOf(head));
+  function* lines(): Generator<ExportedLine> {
+    for (const { line, time } of entries)
+      yield { text: bytes.subarray(starts[line], (starts[line + 1] ?? 0) - 1), line, time };
+  }
+  const count = all.filter(({ time }) => !Number.isNaN(time)).length;
+  return { lines: lines(), count, hasStrayTraces, problems: [] };
+};
+
+export const LINES_PER_YIELD = 200;
+
+/** Writes messages with the prefix of their source. `fieldNames` are those of the first. */
+function logOf(
+  all: readonly ExportedMessage[],
+  fieldNames: readonly string[],
+  problem?: string,
+): ConvertedLog {
+  const messages = all.slice(0, MAX_ENTRIES);
+  const { lines, hasStrayTraces, lacksHosts } = exportedLines(messages);
+  const problems = [
+    all.length > MAX_ENTRIES ? t('only the first {0} entries were read', MAX_ENTRIES) : problem,
+    lacksHosts ? missingHostText(fieldNames) : undefined,
+  ];
+  return { lines, count: messages.length, hasStrayTraces, problems };
+}
+
+/** Reads one JSON document, or several in a row. */
+export const convertJson: Converter = async (bytes, control = {}) => {
+  const { entries, problem } = await jsonEntries(bytes, (name) => isNameOf('message', name), control);
+  const yielder = new Yielder(control);
+  const positionOf = positionFinder(bytes);
+  const messages: ExportedMessage[] = [];
+  const textOf = ({ start, end }: JsonRange): string => bytes.toString('utf8', start, end);
+  let fieldNames: string[] | undefined;
+  for (const entry of entries) {
+    const fields = fieldsInJson(textOf(entry), entry.labels?.map(textOf));
+    fieldNames ??= fields.map(({ name }) => name);
+    const message = messageOfFields(fields);
+    if (message) messages.push({ ...message, ...positionOf(entry.start) });
+    await yielder.yieldIfDue();
+  }
+  const isPartial = messages.length < entries.length || messages.length === 0;
+  return logOf(
+    messages,
+    fieldNames ?? [],
+    problem ?? (isPartial ? unknownJsonText(fileHeadOf(bytes)) : undefined),
+  );
+};
+
+/** Creates a function that converts ascending byte offsets to lines and columns. */
+function positionFinder(bytes: Buffer): (offset: number) => { line: number; column: number } {
+  let line = 0;
+  let column = 0;
+  let from = 0;
+  let lineEnd = bytes.indexOf(LF);
+  return (offset) => {
+    for (; lineEnd >= 0 && lineEnd < offset; lineEnd = bytes.indexOf(LF, from)) {
+      line++;
+      column = 0;
+      from = lineEnd + 1;
+    }
+    column += bytes.toString('utf8', from, offset).length;
+    from = offset;
+    return { line, column };
+  };
+}
+
+/** Reads a table with a header row. */
+export const convertCsv: Converter = async (bytes, control = {}) => {
   const table = csvTableIn(fileHeadOf(bytes));
-  if (!table) return { messages: [], problem: undefined };
+  if (!table) return logOf([], []);
   const rows = new CsvMessages(table);
   const yielder = new Yielder(control);
   const endOfLine = (from: number): number => bytes.indexOf(LF, from) + 1 || bytes.length;
   let start = 0;
   for (let line = 0; line <= table.headerLine; line++) start = endOfLine(start);
   // A chunk that ends inside a cell is retried at twice its size.
-  for (let size = CHUNK_SIZE; start < bytes.length;) {
+  for (let size = CHUNK_SIZE; start < bytes.length && rows.messages.length <= MAX_ENTRIES;) {
     const end = endOfLine(start + size);
     const isLast = end === bytes.length;
     if (rows.add(bytes.toString('utf8', start, end), isLast)) [start, size] = [end, CHUNK_SIZE];
-    else if (isLast) return { messages: rows.messages, problem: t('the CSV ends inside a quoted cell') };
+    else if (isLast) return logOf(rows.messages, table.header, t('the CSV ends inside a quoted cell'));
     else size *= 2;
-    if (rows.messages.length > MAX_ENTRIES) return tooMany(rows.messages);
     await yielder.yieldIfDue();
   }
-  return { messages: rows.messages, problem: skippedText(rows.skipped) };
-}
+  return logOf(rows.messages, table.header, skippedText(rows.skipped));
+};
 
 function skippedText(lines: readonly number[]): string | undefined {
   const [first] = lines;

@@ -1,21 +1,34 @@
 import { t } from '#translate';
+import { MAGIC_BYTES } from '../../decoders/unpack/archiveFormat.ts';
+import { LimitReached, mebibytes } from '../../decoders/unpack/limits.ts';
+import type { Recognised } from '../../formats/detect.ts';
 import {
   beginsAsJson,
   csvTableIn,
-  lastIsOlderThanFirst,
   hasHostsFirst,
+  HEAD_BYTES,
   isJsonExport,
   isJsonWithLogLines,
-  isNewestFirst,
-} from '../../formats/detect.ts';
-import type { Dialect, FileHead } from '../../log/format.ts';
+  isOutOfOrder,
+  type LineEntry,
+  mayBeOutOfOrder,
+  sampleBytesFor,
+  sampleDecoder,
+  unknownJsonText,
+} from '../../formats/exports.ts';
+import type { FileHead } from '../../log/format.ts';
+import { linesOf, wholeLinesAt } from '../../passes/sampleLines.ts';
 import { parseBundleUri, bundleUri } from '../../protocol/documentUris.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
-import { MAGIC_BYTES } from '../../decoders/unpack/archiveFormat.ts';
-import { LimitReached, mebibytes } from '../../decoders/unpack/limits.ts';
-import { csvLineOrder, csvLog, jsonLineOrder, jsonLog, unknownJsonText } from './exportedLog.ts';
-import { fileHeadOf, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import {
+  convertCsv,
+  type Converter,
+  convertJson,
+  convertLines,
+  fileHeadOf,
+  LINES_PER_YIELD,
+} from './exportedLog.ts';
 
 // An export is a log that must be converted before it is read: JSON, CSV, or lines in another order. It is
 // presented as an archive that holds one log, oldest line first: `export.json!/export.log`.
@@ -23,41 +36,49 @@ import { fileHeadOf, linesInOrder, rearrangedLog } from './rearrangedLog.ts';
 /** The size limit of an export. It is held in memory in full, since its oldest line may be its last. */
 const MAX_BYTES = 256 * 2 ** 20;
 
-/** One form of export: how it is recognised, and how its log is named and written. */
+/** One syntax of exports. */
 export interface ExportKind {
-  readonly matches: (head: FileHead) => boolean;
   /** Returns the name of the log inside an export with this name. */
   readonly logName: (name: string) => string;
-  readonly write: (bytes: Buffer, control: TaskControl) => AsyncIterable<Uint8Array>;
-  readonly lineOrder: (bytes: Buffer, control?: TaskControl) => Promise<number[]>;
+  readonly convert: Converter;
 }
 
 const JSON_TEXT: ExportKind = {
-  matches: isJsonExport,
   logName: (name) => `${name.replace(/\.(?:json|txt|log)$/i, '')}.log`,
-  write: jsonLog,
-  lineOrder: jsonLineOrder,
+  convert: convertJson,
 };
-
 const CSV: ExportKind = {
-  matches: (head) => csvTableIn(head) !== undefined,
   logName: (name) => `${name.replace(/\.(?:csv|tsv|txt|log)$/i, '')}.log`,
-  write: csvLog,
-  lineOrder: csvLineOrder,
+  convert: convertCsv,
 };
+/** A file in written order needs no copy, and is no export. */
+const LINES: ExportKind = { logName: (name) => name, convert: convertLines };
 
-/** A log in reverse order. */
-const REARRANGED: ExportKind = {
-  matches: isNewestFirst,
-  logName: (name) => name,
-  write: rearrangedLog,
-  lineOrder: async (bytes, control) => (await linesInOrder(bytes, control)).order,
-};
+/** Recognises the kind of export. Undefined for any other file. Rejects with an I/O error. */
+export async function exportKindOf(source: ByteSource): Promise<ExportKind | undefined> {
+  const head = fileHeadOf(await bytesAt(source, 0, HEAD_BYTES));
+  if (isJsonExport(head)) return JSON_TEXT;
+  if (csvTableIn(head)) return CSV;
+  return isOutOfOrder(head) || (await isRestOutOfOrder(head, source)) ? LINES : undefined;
+}
 
-/** Recognises the kind of export from its first bytes. Undefined for any other file. */
-export function exportKindOf(bytes: Uint8Array): ExportKind | undefined {
-  const head = fileHeadOf(bytes);
-  return [JSON_TEXT, CSV, REARRANGED].find(({ matches }) => matches(head));
+const WINDOWS = 32;
+
+/** Checks windows that are spread over a file, or all of a small one. */
+async function isRestOutOfOrder(head: FileHead, file: ByteSource): Promise<boolean> {
+  const sampleBytes = sampleBytesFor(head);
+  if (head.isWhole || sampleBytes === 0 || file.size > MAX_BYTES) return false;
+  const check = async (source: ByteSource): Promise<boolean> => {
+    const decode = sampleDecoder(head);
+    const yielder = new Yielder();
+    const step = Math.ceil(source.size / WINDOWS);
+    const entries: LineEntry[] = [];
+    for (let from = 0; from < source.size; from += step)
+      for (const line of linesOf(await wholeLinesAt(source, from, Math.min(step, sampleBytes / WINDOWS))))
+        if (entries.push(decode(line, entries.length)) % LINES_PER_YIELD === 0) await yielder.yieldIfDue();
+    return isOutOfOrder(head, entries);
+  };
+  return file.unpack ? file.unpack(check) : check(file);
 }
 
 /** A file that may be an export, on disk or in an archive. */
@@ -79,7 +100,7 @@ export interface Export {
 export function jsonExportIn(file: ExportCandidate): Export | undefined {
   if (!beginsAsJson(decoder.decode(file.headBytes.subarray(0, MAGIC_BYTES)))) return undefined;
   const head = fileHeadOf(file.headBytes);
-  if (!isJsonExport(head)) return isJsonWithLogLines(head) ? { reason: unknownJsonText() } : undefined;
+  if (!isJsonExport(head)) return isJsonWithLogLines(head) ? { reason: unknownJsonText(head) } : undefined;
   return exportIn(file, JSON_TEXT, (log) =>
     t('this is a JSON export, and its messages are read as the log {0}', log),
   );
@@ -88,8 +109,8 @@ export function jsonExportIn(file: ExportCandidate): Export | undefined {
 export function csvExportIn(file: ExportCandidate): Export | undefined {
   const lines = fileHeadOf(file.headBytes);
   const table = csvTableIn(lines);
-  if (!table) return undefined;
-  if (file.source.size > MAX_BYTES && (isNewestFirst(lines) || !hasHostsFirst(table)))
+  if (!table || isJsonExport(lines)) return undefined;
+  if (file.source.size > MAX_BYTES && (isOutOfOrder(lines) || !hasHostsFirst(table)))
     return { reason: tooLargeText(), isRefused: true };
   return exportIn(file, CSV, (log) =>
     t('this is a CSV export, and its messages are read as the log {0}', log),
@@ -107,26 +128,35 @@ function exportIn(
   return { reason: describe(`${file.name}!/${kind.logName(file.name)}`), convertedUri };
 }
 
-/** Maps each line of an export's log to its 0-based line in the export. Rejects like {@link wholeExport}. */
-export async function lineOrderOf(source: ByteSource, control?: TaskControl): Promise<number[]> {
-  const bytes = await wholeExport(source);
-  return (exportKindOf(bytes) ?? REARRANGED).lineOrder(bytes, control);
+/** Where each line of an export's log is in the export, and when it was collected. */
+export type Origins = readonly { readonly line: number; readonly column: number; readonly time: number }[];
+
+/** Rejects like {@link wholeExport}. */
+export async function originsOf(source: ByteSource, control?: TaskControl): Promise<Origins> {
+  const { convert } = (await exportKindOf(source)) ?? LINES;
+  const { lines } = await convert(await wholeExport(source), control);
+  return Array.from(lines, ({ line, column = 0, time }) => ({ line, column, time }));
 }
 
 /**
- * Returns the URI of a rearranged copy of a server log that is in reverse order. Roles and
- * incidents need each server's lines in order.
+ * Returns the URI of a copy in written order, for a log that is in another. Roles, sessions and incidents need each
+ * source's lines in order. Rejects with an I/O error.
  */
-export function rearrangedUri(file: ExportCandidate, head: FileHead, dialect: Dialect): string | undefined {
-  const mayNeedRearranging =
-    dialect.catalogue && file.source.size <= MAX_BYTES && lastIsOlderThanFirst(head, dialect);
-  return mayNeedRearranging ? uriOfLogIn(file, REARRANGED) : undefined;
+export async function orderedUri(
+  file: ExportCandidate,
+  { dialect, parts }: Recognised,
+): Promise<string | undefined> {
+  const head = fileHeadOf(file.headBytes);
+  if (file.source.size > MAX_BYTES) return undefined;
+  const isShared = parts !== undefined || (dialect.catalogue && beginsAsJson(head.lines[0] ?? ''));
+  if (!isShared && !mayBeOutOfOrder(head, dialect)) return undefined;
+  const isUnordered = isOutOfOrder(head) || (isShared && (await isRestOutOfOrder(head, file.source)));
+  return isUnordered && !csvTableIn(head) ? uriOfLogIn(file, LINES) : undefined;
 }
 
-function uriOfLogIn({ uri, name, headBytes }: ExportCandidate, kind: ExportKind): string | undefined {
+function uriOfLogIn({ uri, name }: ExportCandidate, kind: ExportKind): string | undefined {
   const location = parseBundleUri(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
-  if (!location || exportKindOf(headBytes) !== kind) return undefined;
-  return bundleUri({ ...location, inside: [...location.inside, kind.logName(name)] });
+  return location && bundleUri({ ...location, inside: [...location.inside, kind.logName(name)] });
 }
 
 /** Reads all of an export. Rejects with LimitReached or an I/O error. */

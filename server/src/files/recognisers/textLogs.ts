@@ -1,22 +1,23 @@
 // Recognises a file by its lines: as a supported log, or else as an attachment or another program's log.
 import { dirname, join } from 'node:path';
+import { t } from '#translate';
 import { detectGenericLog, looksWrapped, type Recognised, statedIn } from '../../formats/detect.ts';
 import type { Stated } from '../../log/wrapping.ts';
 import { tryReadHead } from '../../passes/recogniseFile.ts';
 import { SMALL_BYTES } from '../../passes/sampleLines.ts';
-import { rearrangedUri } from '../archives/exports.ts';
+import { orderedUri } from '../archives/exports.ts';
 import { describeForeign } from '../attachment.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import { type LinesOfServer, logsInFile, serversInFile } from '../serversInFile.ts';
 import { wrappedOutputsIn } from '../wrappedOutputs.ts';
-import { asCsv, asLines, type Candidate, type Recogniser } from './candidate.ts';
+import { asCsv, asLines, type Candidate, knownFile, type Recogniser } from './candidate.ts';
 import { recognisedLog } from './recognisedLog.ts';
 
 export const supportedLog: Recogniser = async (file) => {
   const { head, verdict } = await asLines(file);
   if (!('found' in verdict)) return undefined;
   const { found } = verdict;
-  const convertedUri = asCsv(file)?.convertedUri ?? rearrangedUri(file, head, found.dialect);
+  const convertedUri = asCsv(file)?.convertedUri ?? (await orderedUri(file, found));
   const maySplit = found.dialect.catalogue && !(convertedUri ?? found.parts ?? found.standIn);
   const servers = maySplit ? await serversInFile(file.source, head, file.headBytes, found.dialect) : [];
   return withConvertedUri(await createLog(file, found, servers), convertedUri);
@@ -27,6 +28,14 @@ export async function foreignFile(file: Candidate): Promise<Unusable> {
   const { head, verdict } = await asLines(file);
   const refusals = 'refusals' in verdict ? verdict.refusals : [];
   const generic = detectGenericLog(head);
+  const convertedUri = generic && (await orderedUri(file, generic));
+  if (generic && convertedUri !== undefined) {
+    const reason = t('the lines are out of order, so they are read from a sorted copy');
+    return {
+      ...knownFile(file, { reason, convertedUri }),
+      genericLog: withConvertedUri(await createLog(file, generic), convertedUri),
+    };
+  }
   const output = asOutput(file);
   return {
     uri: file.uri,

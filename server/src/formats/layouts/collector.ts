@@ -1,3 +1,4 @@
+import { countBelow } from '../../log/bisect.ts';
 import type { LogCollector, Stated, UnwrappedLine } from '../../log/wrapping.ts';
 
 export type { LogCollector, UnwrappedLine };
@@ -48,6 +49,38 @@ export const chainCollectors =
       collectedAt: unwrapped.collectedAt ?? outerLine.collectedAt,
     };
   };
+
+type MappedText = Pick<UnwrappedLine, 'text' | 'columnOf'>;
+
+/** Replaces escapes by the characters that they stand for. `pattern` is global, and has no groups. */
+export function replacedIn(
+  escaped: string,
+  pattern: RegExp,
+  characterOf: (escape: string) => string,
+): MappedText {
+  /** The index after each character, and the extra columns that the escapes up to there take. */
+  const ends: number[] = [];
+  const shifts = [0];
+  let extra = 0;
+  const text = escaped.replace(pattern, (escape: string, at: number) => {
+    ends.push(at - extra + 1);
+    extra += escape.length - 1;
+    shifts.push(extra);
+    return characterOf(escape);
+  });
+  return { text, columnOf: (index) => index + (shifts[countBelow(ends, index + 1)] ?? 0) };
+}
+
+const JOINED_FRAME = /(?:\\n|#012)(?:#011|\t)/;
+
+/** Restores the tabs that rsyslog writes as `#011`, and the line breaks of a stack trace that it joined. */
+export function withLineBreaks(text: string): MappedText {
+  const characterOf = (escape: string): string => (escape === '#011' ? '\t' : '\n');
+  if (JOINED_FRAME.test(text)) return replacedIn(text, /\\n|#01[12]/g, characterOf);
+  return text.startsWith('#011')
+    ? replacedIn(text, /#011/gy, characterOf)
+    : { text, columnOf: (index) => index };
+}
 
 /** False for a blank line, and for the `--` that grep prints between groups of context lines. */
 export const hasContent = (line: string): boolean => !['', '--'].includes(line.trim());

@@ -1,30 +1,27 @@
+import { fieldsIn } from '../../log/fieldNames.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { sourceOfProgram, splitSource } from './collector.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
-import { areLogLines, lineOfFields, findField } from './json.ts';
+import { type Entry, runsBackwards } from './disorder.ts';
+import { areLogLines, lineOfFields } from './json.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
-import { mixesServers, ServerAttribution } from './mixedServers.ts';
-import { byTime, type CollectedEvent, inWrittenOrder } from './splitTraces.ts';
+import { alternatesServers, mixesServers, ServerAttribution } from './mixedServers.ts';
+import { inWrittenOrder } from './writtenOrder.ts';
 
 // Converts exports from log collectors, such as Kibana or Grafana, to log lines. In any format, an export is
 // a list of records with named fields, often the newest first.
 
 /** One message of an export. */
-export interface ExportedMessage extends CollectedEvent {
+export interface ExportedMessage extends Entry {
   /** When it was collected, in ISO 8601, with `Z` only if the export gives a time zone. Empty if unknown. */
   readonly timestamp: string;
   /** Its message field, if `text` was assembled from several fields. That text begins with the timestamp. */
   readonly bare?: string;
-  /** The 0-based line of the export on which it begins, if known. */
-  readonly line?: number;
 }
-
-/** Fields that name the source if no pod or host does, the most specific first. */
-const OTHER_SOURCES = ['instance', 'computer', 'server', 'node', 'container_name', 'container', 'source'];
 
 /** Reads the message in the fields of one record; undefined if it has none. */
 export function messageOfFields(fields: readonly JsonValue[]): ExportedMessage | undefined {
-  const timeField = findField(fields, 'time');
+  const { time: timeField, message: messageField, sequence } = fieldsIn(fields);
   const { wall, offset } = firstDateIn(timeField?.text ?? '');
   // Kibana and Grafana write the browser's time, without its time zone.
   const isLocal = !Number.isNaN(wall) && offset === undefined;
@@ -38,16 +35,24 @@ export function messageOfFields(fields: readonly JsonValue[]): ExportedMessage |
   );
   if (!unwrapped) return undefined;
   const source = withHost(unwrapped.source, () => otherSourceIn(fields));
-  const nanos = nanosIn(timeField?.text ?? '');
+  const place = { nanos: nanosIn(timeField?.text ?? ''), sequence: Number(sequence?.text) || 0, line: 0 };
   if (unwrapped.collectedAt === undefined) {
-    const message = { text: unwrapped.text, source, timestamp: '', time: firstTimeIn(unwrapped.text), nanos };
-    const bare = findField(fields, 'message')?.text ?? '';
+    const message = {
+      text: unwrapped.text,
+      source,
+      timestamp: '',
+      time: firstTimeIn(unwrapped.text),
+      ...place,
+    };
+    const bare = messageField?.text ?? '';
     if (bare.startsWith(message.text) || Number.isNaN(message.time)) return message;
     return { ...message, timestamp: text ?? new Date(message.time).toISOString(), bare };
   }
   const timestamp = text ?? new Date(unwrapped.collectedAt).toISOString();
   const time = isLocal ? wall : unwrapped.collectedAt;
-  return innerMessageOf(unwrapped.text, source) ?? { text: unwrapped.text, source, timestamp, time, nanos };
+  return (
+    innerMessageOf(unwrapped.text, source) ?? { text: unwrapped.text, source, timestamp, time, ...place }
+  );
 }
 
 /** A platform may wrap the JSON of a collector, which knows the pod and the exact time. */
@@ -67,34 +72,34 @@ function withHost(source: string, otherHost: () => string): string {
   return host === '' ? sourceOfProgram(otherHost(), program) : source;
 }
 
-function otherSourceIn(fields: readonly JsonValue[]): string {
-  const names = fields.map(({ name }) => name.slice(name.lastIndexOf('.') + 1).toLowerCase());
-  const texts = OTHER_SOURCES.map((name) => fields[names.indexOf(name)]?.text ?? '');
-  // A path or a stream may change within the log of one server.
-  return texts.find((text) => text !== '' && !/^std(?:out|err)$|.[/\\]/.test(text)) ?? '';
-}
+/** Finds the host among the fields that seldom name one. A path or a stream may change within one server's log. */
+const otherSourceIn = (fields: readonly JsonValue[]): string =>
+  fieldsIn(fields.filter(({ text }) => text !== '' && !/^std(?:out|err)$|.[/\\]/.test(text))).otherHost
+    ?.text ?? '';
 
 /** The maximum length of the host that precedes each line. */
 const MAX_HOST_LENGTH = 120;
 
-/** A line of the converted log. */
-interface ExportedLine {
-  readonly text: string;
-  /** The line of the export on which its message begins. */
-  readonly line: number;
-  /** Its 0-based line in that message. */
-  readonly index: number;
+/** A line of the converted log, without its line feed, and where it is in the export. */
+export interface ExportedLine extends Pick<Entry, 'time' | 'line' | 'column'> {
+  readonly text: string | Uint8Array;
 }
 
-/** Converts exported messages to log lines, oldest first, each prefixed with its source and collection time. */
+/**
+ * Converts exported messages to log lines, oldest first, each prefixed with its source and collection time.
+ * `lacksHosts` says that the lines of several servers could not be told apart.
+ */
 export function exportedLines(messages: readonly ExportedMessage[]): {
   lines: Iterable<ExportedLine>;
   hasStrayTraces: boolean;
+  lacksHosts: boolean;
 } {
-  const { events, hasStrayTraces } = inWrittenOrder(
-    oldestFirst(inOneFormPerSource(withShortSources(messages))),
-  );
-  return { lines: linesOf(withServersAsSources(events)), hasStrayTraces };
+  const named = inOneFormPerSource(withShortSources(messages));
+  const { entries, hasStrayTraces } = inWrittenOrder(runsBackwards(named) ? named.toReversed() : named, true);
+  const separated = withServersAsSources(entries);
+  const unnamed = separated.filter(({ source }) => source !== undefined && splitSource(source).host === '');
+  const lacksHosts = alternatesServers(unnamed.map(({ text }) => text));
+  return { lines: linesOf(separated), hasStrayTraces, lacksHosts };
 }
 
 /** Names a source by its host alone, if that has no other program. */
@@ -131,12 +136,14 @@ function inOneFormPerSource(messages: readonly ExportedMessage[]): readonly Expo
 
 function* linesOf(ordered: readonly SeparatedMessage[]): Generator<ExportedLine> {
   const hasSources = ordered.some(({ source }) => source !== ordered[0]?.source);
-  for (const { text, source, timestamp, line = NaN } of ordered) {
+  for (const { text, source, timestamp, time, line, column } of ordered) {
     const knownPrefix = hasSources ? `${source || '_'} | ` : '';
     const sourcePrefix = source === undefined ? UNKNOWN_SERVER : knownPrefix;
-    const time = timestamp && `${timestamp} `;
+    const prefix = sourcePrefix + (timestamp && `${timestamp} `);
     for (const [index, textLine] of text.split(/\r\n?|\n/).entries())
-      if (textLine !== '') yield { text: `${sourcePrefix}${time}${textLine}\n`, line, index };
+      // A cell of a table has real line breaks, and JSON has none.
+      if (textLine !== '')
+        yield { text: prefix + textLine, time, line: column === undefined ? line + index : line, column };
   }
 }
 
@@ -162,17 +169,6 @@ function withServersAsSources(messages: readonly ExportedMessage[]): readonly Se
     }
   }
   return separated.size === 0 ? messages : messages.map((message) => separated.get(message) ?? message);
-}
-
-/**
- * Reverses the messages if most go back in time. They are sorted only if all have a time, which stack trace
- * lines lack.
- */
-function oldestFirst(messages: readonly ExportedMessage[]): readonly ExportedMessage[] {
-  const times = messages.map(({ time }) => time).filter((time) => !Number.isNaN(time));
-  const direction = times.reduce((sum, time, at) => sum + Math.sign(time - (times[at - 1] ?? time)), 0);
-  const oriented = direction < 0 ? messages.toReversed() : messages;
-  return times.length === messages.length ? oriented.toSorted(byTime) : oriented;
 }
 
 /** Precedes a line whose server is unknown, so that it is not attributed to any server. */

@@ -1,34 +1,16 @@
 import { cachedByText } from '../../log/cached.ts';
+import { type Fields, fieldsIn, isNameOf, namesOf } from '../../log/fieldNames.ts';
 import { listsBy } from '../../log/listsBy.ts';
-import { type LogCollector, sourceOfProgram, statedBySource, type UnwrappedLine } from './collector.ts';
+import { isSystemProgram, readSyslogLine } from '../../log/syslogHeader.ts';
+import {
+  type LogCollector,
+  sourceOfProgram,
+  statedBySource,
+  type UnwrappedLine,
+  withLineBreaks,
+} from './collector.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
 import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
-
-/**
- * The field names that loggers and collectors use for the parts of a record, with or without a leading `_`.
- * The end of a nested name, such as `level` in `log.level`, also matches.
- */
-const FIELD_NAMES = {
-  time: /^[@_]?(?:timestamp|time|ts|date|datetime|timemillis|epochmillis|instant|epochsecond|timegenerated|time_?unix_?nano|_realtime_timestamp)$/i,
-  level: /^(?:(?:log)?_?level|_?levelname|severity(?:[._]?text)?|lvl)$/i,
-  className: /^_?(?:logger(?:_?name)?|category|class(?:_?name)?|(?:instrumentation_?)?scope[._]?name)$/i,
-  thread: /^_?thread(?:[_.]?name)?$/i,
-  message: /^(?:(?:short_|@)?message|msg|log|text|line|body(?:\.(?:stringvalue|text))?|textpayload|_raw)$/i,
-  nanos: /^nanoofsecond$/i,
-  pod: /^(?:(?:k8s|kube(?:rnetes)?)[_@])?pod(?:[_.@]?name)?$/i,
-  container: /^(?:(?:k8s|kube(?:rnetes)?)[_@])?container(?:[_.@]?name)?$/i,
-  file: /^(?:(?:log[_@])?file(?:[_.@]?(?:path|name))?|path|source)$/i,
-  service: /^(?:service(?:[_.@]?name)?|job|app(?:lication)?(?:_?name)?|sourcetype|@log|loggroup(?:name)?)$/i,
-  source: /^(?:_?host(?:[_.@]?name)?|@?logstream(?:name)?)$/i,
-  instance: /(?:^|\/)(?:resource_name|instance_id)$/i,
-  trace: /^_?(?:stack_?trace|extendedstacktrace|throwable|exception|full_message)$/i,
-} as const;
-
-/** Whether a field with this name usually holds the log message. */
-export const isMessageName = (name: string): boolean => FIELD_NAMES.message.test(name);
-
-/** Returns the names of a field as the source of a regular expression, which must ignore case. */
-export const namesOf = (field: JsonFieldName): string => FIELD_NAMES[field].source.slice(1, -1);
 
 const MESSAGE_KEY = new RegExp(`(?:^|[". ])${namesOf('message')}["=]`, 'i');
 
@@ -38,41 +20,43 @@ export const hasMessageName = (line: string): boolean => MESSAGE_KEY.test(line);
 /** The syslog levels by number, as used by GELF. */
 const NUMBERED_LEVELS = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'INFO', 'DEBUG'];
 
-export type JsonFieldName = keyof typeof FIELD_NAMES;
-
-/** Finds the value for one of the names above. A whole name wins over the end of a nested one. */
-export function findField(values: readonly JsonValue[], name: JsonFieldName): JsonValue | undefined {
-  let nested: JsonValue | undefined;
-  for (const value of values) {
-    const match = matchesOf(value.name).get(name);
-    if (match === 'whole') return value;
-    if (match) nested ??= value;
-  }
-  return nested;
-}
-
-/** Finds the fields that a name stands for. All records of a file have the same few names. */
-const matchesOf = cachedByText((path): ReadonlyMap<string, 'whole' | 'end'> => {
-  const last = path.lastIndexOf('.');
-  const ends = last < 0 ? [] : [path.slice(last + 1), path.slice(path.lastIndexOf('.', last - 1) + 1)];
-  const matches = new Map<string, 'whole' | 'end'>();
-  for (const [field, pattern] of Object.entries(FIELD_NAMES))
-    if (pattern.test(path)) matches.set(field, 'whole');
-    else if (ends.some((end) => pattern.test(end))) matches.set(field, 'end');
-  return matches;
-});
-
 /** Tells the path of a log from other values of such a field: a host, a Java file, or the path of a request. */
 const LOG_PATH = /\.(?:log|out)\b|\/var\/log\//;
 
-/** Reads which program of its host wrote a record. A pod's files are those of its containers. */
-function programIn(values: readonly JsonValue[]): string {
-  const files = values.filter(({ text, name }) => matchesOf(name).has('file') && LOG_PATH.test(text));
+/** The program that stands for those of a host's system, such as systemd and cron. */
+const HOST_LOG = 'syslog';
+/** A tag as a syslog writes it: `systemd[1]:`. */
+const TAG = /^([^\s[:]{1,80})(?:\[(\d{1,10})\])?:?$/;
+
+/** Who wrote a record. */
+interface Writer {
+  readonly source: string;
+  /** For a program of the host's system: what a syslog has between the date and the text. */
+  readonly header?: string;
+  /** Set if it came through a syslog, whose level is not the logger's. */
+  readonly isFromSyslog?: boolean;
+}
+
+function writerOf(values: readonly JsonValue[], fields: Fields<JsonValue>): Writer {
+  // The pod identifies the server best: a host may run several pods, or be the collector's own.
+  const host = (fields.pod ?? fields.source ?? fields.instance)?.text ?? '';
+  const sourceOf = (program = ''): string =>
+    sourceOfProgram(host, asRelativePath(program.slice(-MAX_PROGRAM_LENGTH)));
+  // A pod's files are those of its containers.
+  if (fields.container ?? fields.pod) return { source: sourceOf(fields.container?.text) };
+  const files = fields.file
+    ? values.filter(({ text, name }) => isNameOf('file', name) && LOG_PATH.test(text))
+    : [];
   const file = files.find(({ text }) => /[/\\]/.test(text)) ?? files[0];
-  const field =
-    findField(values, 'container') ??
-    (findField(values, 'pod') ? undefined : (file ?? findField(values, 'service')));
-  return asRelativePath(field?.text.slice(-MAX_PROGRAM_LENGTH) ?? '');
+  const mayBeSyslog = host !== '' && !fields.className && !fields.thread;
+  const field = mayBeSyslog ? (fields.program ?? fields.service ?? fields.tag) : fields.service;
+  const [, tag, pid = fields.pid?.text] = (mayBeSyslog && TAG.exec(field?.text ?? '')) || [];
+  if (tag === undefined) return { source: sourceOf((file ?? field)?.text) };
+  const isFromSyslog = field !== fields.service;
+  const name = isFromSyslog ? tag : field?.text;
+  if (!isSystemProgram(tag)) return { source: sourceOf(file?.text ?? name), isFromSyslog };
+  const header = `${host} ${tag}${Number(pid) > 0 ? `[${pid}]` : ''}: `;
+  return { source: sourceOf(file?.text ?? (isFromSyslog ? HOST_LOG : name)), header };
 }
 
 const MAX_PROGRAM_LENGTH = 120;
@@ -107,39 +91,54 @@ export function learnJsonCollector(lines: readonly string[]): LogCollector {
 /** Whether most messages of a source are whole log lines. Any level beside them is then the collector's. */
 export function areLogLines(messages: readonly { readonly text: string }[]): boolean {
   const others = messages.filter(({ text }) => !STACK_TRACE.test(text.trimStart()));
-  return others.filter(({ text }) => loggerTextStart(text) === 0).length * 2 > others.length;
+  return others.filter(({ text }) => isLogLine(text)).length * 2 > others.length;
 }
+
+/** The decorators of a GC line, or its date and uptime in JDK 8. */
+const GC_LINE = /^(?:\[\d[^\]]{1,40}\]\[|\d{4}-[\dT:.+-]{23}: \d)/;
+
+const isLogLine = (text: string): boolean => loggerTextStart(text) === 0 || GC_LINE.test(text);
 
 /** The log line in the fields of a record; undefined if none of them is a message. */
 export function lineOfFields(
   values: readonly JsonValue[],
   wrapsLines?: (source: string) => boolean,
 ): UnwrappedLine | undefined {
-  const message = findField(values, 'message');
+  const fields = fieldsIn(values);
+  const { message, level, time, className, thread, trace } = fields;
   if (!message) return undefined;
-  const level = findField(values, 'level');
-  const time = findField(values, 'time');
-  const date = time && dateOf(time.text, Number(findField(values, 'nanos')?.text ?? 0));
-  const className = findField(values, 'className');
-  // The pod identifies the server best: a host may run several pods, or be the collector's own.
-  const host = findField(values, 'pod') ?? findField(values, 'source') ?? findField(values, 'instance');
-  const source = sourceOfProgram(host?.text ?? '', programIn(values));
+  const date = time && dateOf(time.text, Number(fields.nanos?.text ?? 0));
+  const { source, header, isFromSyslog } = writerOf(values, fields);
+  const collectedAt = (date !== undefined && Date.parse(date)) || undefined;
+  if (header !== undefined && date !== undefined && !readSyslogLine(message.text)) {
+    const parts = [
+      { text: date.replace(' ', 'T'), value: time },
+      { text: ` ${header}` },
+      { text: message.text.trim(), value: message },
+    ];
+    return { ...assembleLine(source, parts), collectedAt };
+  }
   const isLine = ({ name, text }: JsonValue): boolean =>
-    name === 'textPayload' || loggerTextStart(text) === 0 || STACK_TRACE.test(text.trimStart());
+    name === 'textPayload' || isLogLine(text) || STACK_TRACE.test(text.trimStart());
   // A collector may add a level of its own to every line.
-  if (!level || date === undefined || wrapsLines?.(source) || (!className && isLine(message))) {
-    const collectedAt = date === undefined ? NaN : Date.parse(date);
-    const text = message.text.replace(/\r?\n$/, '');
+  if (
+    !level ||
+    date === undefined ||
+    isFromSyslog ||
+    wrapsLines?.(source) ||
+    (!className && isLine(message))
+  ) {
+    // rsyslog keeps the space that followed the tag.
+    const skipped = isFromSyslog && message.text.startsWith(' ') ? 1 : 0;
+    const { text, columnOf } = withLineBreaks(message.text.slice(skipped).replace(/\r?\n$/, ''));
     return {
       text,
-      columnOf: message.columnOf,
+      columnOf: (index) => message.columnOf(skipped + columnOf(index)),
       source,
       stated: statedBySource(source),
-      ...(Number.isNaN(collectedAt) ? {} : { collectedAt }),
+      collectedAt,
     };
   }
-  const thread = findField(values, 'thread');
-  const trace = findField(values, 'trace');
   return assembleLine(source, [
     { text: date, value: time },
     { text: ' ' },
@@ -156,8 +155,7 @@ export function lineOfFields(
 
 /** Lists the texts in a record, decoded: its message with its stack trace, and then all other values. */
 export function textsOfFields(values: readonly JsonValue[]): string[] {
-  const message = findField(values, 'message');
-  const trace = findField(values, 'trace');
+  const { message, trace } = fieldsIn(values);
   const others = values.filter((value) => value !== message && (!message || value !== trace));
   const parts = message ? [message, ...traceParts(message, trace)] : [];
   return [parts.map(({ text }) => text).join(''), ...others.map(({ text }) => text)];

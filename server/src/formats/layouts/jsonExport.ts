@@ -1,7 +1,7 @@
+import { namesOf } from '../../log/fieldNames.ts';
 import type { FileHead } from '../../log/format.ts';
-import { type ExportedMessage, messageOfFields } from './exportedMessages.ts';
-import { namesOf } from './json.ts';
-import { createField, jsonValuesIn } from './jsonLine.ts';
+import { createField, type JsonValue, jsonValuesIn } from './jsonLine.ts';
+import { namesSource } from './labels.ts';
 
 // Cloud consoles and CLIs export logs as one JSON document, with many lines per message. The newest message
 // often comes first.
@@ -10,6 +10,8 @@ import { createField, jsonValuesIn } from './jsonLine.ts';
 const MESSAGE = new RegExp(String.raw`"${namesOf('message')}" ?: ?(?:\[\s{0,80})?"`, 'gi');
 /** A message in CloudWatch Logs Insights' list of fields, or in Loki's pair of nanoseconds and line. */
 const LISTED_MESSAGE = /"field" ?: ?"@?(?:message|log)"|\[\s{0,80}"\d{19}",\s{0,80}"/g;
+/** The list of records in OpenTelemetry's protocol (OTLP). Its files have a document on each line. */
+const OTLP_RECORDS = /"logRecords" ?: ?\[/;
 /** A string that begins with a time and a level, whatever its name. */
 const LOG_LINE = /"[^"\n]{0,40}\d\d:\d\d:\d\d[^"\n]{0,60}\b(?:DEBUG|INFO|WARN|ERROR)\b/g;
 const TIME = /\d\d:\d\d:\d\d|\b1\d{9}(?:\d{3}){0,3}\b/g;
@@ -21,10 +23,13 @@ const FIRST_LINES = 3;
 export const beginsAsJson = (text: string): boolean => /^\s{0,80}(?:\[\s{0,80}){0,2}\{\s{0,80}"/.test(text);
 
 /** Whether a file is one JSON document of dated messages, rather than a log with one object per line. */
-export const isJsonExport = ({ lines }: FileHead): boolean =>
-  beginsAsJson(firstLines(lines).join('')) &&
-  (hasSeveral(LISTED_MESSAGE, lines) || (isOneDocument(lines) && hasSeveral(MESSAGE, lines))) &&
-  hasSeveral(TIME, lines);
+export function isJsonExport({ lines }: FileHead): boolean {
+  if (!beginsAsJson(firstLines(lines).join(''))) return false;
+  if (lines.some((line) => OTLP_RECORDS.test(line))) return true;
+  const hasMessages =
+    hasSeveral(LISTED_MESSAGE, lines) || (isOneDocument(lines) && hasSeveral(MESSAGE, lines));
+  return hasMessages && hasSeveral(TIME, lines);
+}
 
 /** Whether a file is a JSON document that contains log lines, even in an unknown structure. */
 export const isJsonWithLogLines = ({ lines }: FileHead): boolean =>
@@ -42,38 +47,42 @@ const hasSeveral = (pattern: RegExp, lines: readonly string[]): boolean =>
   (lines.join('\n').match(pattern)?.length ?? 0) >= MIN_MESSAGES;
 
 /**
- * Reads the messages in one entry of an export: an object, a list of fields, or a Loki stream. An
- * unrecognised message is undefined. The `line` of a message in a stream counts from the start of the entry.
+ * Reads the fields of one entry of an export. `labels` are the objects that describe it with its neighbours: Loki's
+ * stream, or OTLP's scope and resource.
  */
-export function messagesInJson(json: string): (ExportedMessage | undefined)[] {
-  if (json.startsWith('[')) return [insightsMessage(asArray(tryParse(json)))];
-  const { stream, values } = asObject(/"values" ?: ?\[\s*\[/.test(json) && tryParse(json));
-  if (values === undefined) return [messageOfFields(jsonValuesIn(json) ?? [])];
-  // Loki only guesses the level.
-  const labels = Object.entries(asObject(stream)).flatMap(([name, text]) =>
-    typeof text === 'string' && !/level|severity/i.test(name) ? createField(name, text) : [],
-  );
-  const lines = json
-    .split('\n')
-    .flatMap((text, line) => Array.from(text.matchAll(/(?<!: ?)"\d{19}",/g), () => line));
-  return asArray(values).map((pair, at) => {
-    const [time, line] = asArray(pair);
-    if (typeof time !== 'string' || typeof line !== 'string') return undefined;
-    const message = messageOfFields([createField('time', time), createField('message', line), ...labels]);
-    return message && { ...message, line: lines[at] ?? 0 };
-  });
+export function fieldsInJson(json: string, labels?: readonly string[]): readonly JsonValue[] {
+  if (!json.startsWith('['))
+    return labels
+      ? [json, ...labels].flatMap((text) => otlpFields(asObject(tryParse(text))))
+      : (jsonValuesIn(json) ?? []);
+  const list = asArray(tryParse(json));
+  if (!labels) return list.map(asObject).flatMap(({ field, value }) => insightsField(field, value));
+  const [time, line] = list;
+  const stream = labels.flatMap((text) => jsonValuesIn(text) ?? []).filter(({ name }) => namesSource(name));
+  return [...textField('time', time), ...textField('message', line), ...stream];
 }
 
-/** Reads `[{"field": "@message", "value": "…"}, …]`. Its `@timestamp` is implicitly in UTC. */
-function insightsMessage(list: readonly unknown[]): ExportedMessage | undefined {
-  const fields = list.map(asObject).flatMap(({ field: name, value }) => {
-    if (typeof name !== 'string' || typeof value !== 'string') return [];
-    return createField(
-      name,
-      name === '@timestamp' && /^[\d-]{10} [\d:.]{12}$/.test(value) ? `${value}Z` : value,
-    );
-  });
-  return messageOfFields(fields);
+const textField = (name: unknown, text: unknown): JsonValue[] =>
+  typeof name === 'string' && typeof text === 'string' && text !== '' ? [createField(name, text)] : [];
+
+/** Reads `{"field": "@message", "value": "…"}`. Its `@timestamp` is implicitly in UTC. */
+function insightsField(name: unknown, value: unknown): JsonValue[] {
+  const isUtc = name === '@timestamp' && typeof value === 'string' && /^[\d-]{10} [\d:.]{12}$/.test(value);
+  return textField(name, isUtc ? `${value}Z` : value);
+}
+
+/** Reads a record, a scope or a resource of OTLP. A time of 0 is unknown. */
+function otlpFields({ attributes, body, name, ...others }: Readonly<Record<string, unknown>>): JsonValue[] {
+  const textOf = (value: unknown): unknown => asObject(value)['stringValue'];
+  return [
+    ...Object.entries(others).flatMap(([key, value]) => (value === '0' ? [] : textField(key, value))),
+    // A blank line has an empty body.
+    ...(body === undefined ? [] : [createField('body', textField('', textOf(body))[0]?.text ?? '')]),
+    ...textField('scope.name', name),
+    ...asArray(attributes)
+      .map(asObject)
+      .flatMap(({ key, value }) => textField(key, textOf(value))),
+  ];
 }
 
 function tryParse(json: string): unknown {

@@ -1,4 +1,4 @@
-import { countBelow } from '../../log/bisect.ts';
+import { replacedIn } from './collector.ts';
 
 /** A scalar value in a line of JSON. */
 export interface JsonValue {
@@ -10,7 +10,7 @@ export interface JsonValue {
 }
 
 const TOKEN = /\s*(?:"((?:[^"\\]|\\.)*)"|(-?\d[\d.eE+-]*|true|false|null)|([{}[\]:,]))/y;
-const ESCAPE = /\\(?:u([0-9a-fA-F]{4})|(.))/g;
+const ESCAPE = /\\(?:u[0-9a-fA-F]{4}|.)/g;
 const ESCAPED_CHARACTERS: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
 /** Limits on the number and nesting of values in a line. Loggers write a few dozen. */
@@ -84,7 +84,8 @@ function parseLogfmt(line: string): JsonValue[] | undefined {
 }
 
 /** Creates a value that does not come from a line of JSON, such as a cell of a table. */
-export const createField = (name: string, text: string): JsonValue => plainValue(name, text, text.length);
+export const createField = (name: string, text: string, column = 0): JsonValue =>
+  plainValue(name, text, column + text.length);
 
 const plainValue = (name: string, text: string, end: number): JsonValue => ({
   name,
@@ -96,25 +97,12 @@ const plainValue = (name: string, text: string, end: number): JsonValue => ({
 function unescapedValue(name: string, quoted: string, end: number): JsonValue {
   if (!quoted.includes('\\')) return plainValue(name, quoted, end);
   const start = end - quoted.length;
-  /** The text index after each escape, and the extra columns that the escapes up to there take. */
-  const escapeEnds: number[] = [];
-  const shifts = [0];
-  let extra = 0;
-  const text = quoted.replace(
-    ESCAPE,
-    (escape: string, code: string | undefined, letter: string, at: number) => {
-      const escapeEnd = at - extra + 1;
-      extra += escape.length - 1;
-      escapeEnds.push(escapeEnd);
-      shifts.push(extra);
-      return code === undefined
-        ? (ESCAPED_CHARACTERS[letter] ?? letter)
-        : String.fromCharCode(parseInt(code, 16));
-    },
-  );
-  return {
-    name,
-    text,
-    columnOf: (index) => start + index + (shifts[countBelow(escapeEnds, index + 1)] ?? 0),
-  };
+  const { text, columnOf } = replacedIn(quoted, ESCAPE, unescaped);
+  return { name, text, columnOf: (index) => start + columnOf(index) };
+}
+
+function unescaped(escape: string): string {
+  const letter = escape.slice(1);
+  if (letter.length > 1) return String.fromCharCode(parseInt(letter.slice(1), 16));
+  return ESCAPED_CHARACTERS[letter] ?? letter;
 }

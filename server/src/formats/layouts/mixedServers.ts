@@ -31,11 +31,15 @@ export function mixesServers(lines: readonly string[]): boolean {
     .filter((line) => LEVEL.test(line) && (myidOn(line) !== undefined || !line.includes('[main:')))
     .map(myidOn);
   const presentIds = ids.filter((id) => id !== undefined);
-  if (presentIds.length < Math.max(MIN_LINES, MIN_SHARE * ids.length)) return false;
-  return (
-    presentIds.filter((id, at) => id !== presentIds[at - 1]).length > new Set(presentIds).size + MAX_RETURNS
-  );
+  return presentIds.length >= Math.max(MIN_LINES, MIN_SHARE * ids.length) && alternate(presentIds);
 }
+
+const alternate = (ids: readonly string[]): boolean =>
+  ids.filter((id, at) => id !== ids[at - 1]).length > new Set(ids).size + MAX_RETURNS;
+
+/** Whether lines of several servers alternate, however few identify their server. */
+export const alternatesServers = (lines: readonly string[]): boolean =>
+  alternate(lines.flatMap((line) => myidOn(line) ?? []));
 
 /** Whether samples of a log state different myids. Each sample may be cut off within a line. */
 export function namesSeveralServers(texts: readonly string[]): boolean {

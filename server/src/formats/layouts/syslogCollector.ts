@@ -1,6 +1,6 @@
-import { readSyslogLine, readWithoutColon, withTabs } from '../../log/syslogHeader.ts';
-import { type LogCollector, plainLine } from './collector.ts';
-import { findField } from './json.ts';
+import { fieldsIn } from '../../log/fieldNames.ts';
+import { readSyslogLine, readWithoutColon } from '../../log/syslogHeader.ts';
+import { type LogCollector, plainLine, withLineBreaks } from './collector.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 
 const WITH_OFFSET = /T[\d:.]{8,18}[Z+-]/;
@@ -10,19 +10,22 @@ export const syslogCollector: LogCollector = (line) => {
   const parts = readSyslogLine(line) ?? readWithoutColon(line);
   if (!parts) return plainLine(line);
   const { date, host, tag } = parts;
-  const text = withTabs(parts.text);
-  // The journal counts microseconds, with or without a decimal point.
-  const time = WITH_OFFSET.test(date) ? Date.parse(date) : Math.floor(Number(date.replace('.', '')) / 1_000);
+  const { text, columnOf } = withLineBreaks(parts.text);
   return {
     text,
     columnOf(index) {
-      const field =
-        (line.startsWith('{') && findField(jsonValuesIn(line) ?? [], 'message')) || plainLine(line);
-      return field.columnOf(Math.max(0, field.text.length - text.length + index));
+      const field = (line.startsWith('{') && fieldsIn(jsonValuesIn(line) ?? []).message) || plainLine(line);
+      return field.columnOf(Math.max(0, field.text.length - parts.text.length + columnOf(index)));
     },
     source: `${host} ${tag}`.trim(),
     stated: { host: host.startsWith('localhost') ? undefined : host, program: tag, isHostname: true },
     isRecord: true,
-    collectedAt: time || undefined,
+    collectedAt: instantOf(date) || undefined,
   };
 };
+
+/** NaN for a date without a time zone. The journal counts microseconds, with or without a decimal point. */
+function instantOf(date: string): number {
+  if (WITH_OFFSET.test(date)) return Date.parse(date);
+  return /^\d{10}\.?\d{6}$/.test(date) ? Math.floor(Number(date.replace('.', '')) / 1_000) : NaN;
+}

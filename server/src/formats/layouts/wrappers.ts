@@ -1,13 +1,15 @@
 // Finds what a known collector put around every line, before anything decides whose log it is. `learnCollector.ts`
 // learns other prefixes, from the lines of a server or a JVM.
 import { cached, cachedByText } from '../../log/cached.ts';
+import { fieldsIn } from '../../log/fieldNames.ts';
 import { isLevelName, readSyslogLine } from '../../log/syslogHeader.ts';
 import { type LogCollector, SourcePrefix, type Stated } from '../../log/wrapping.ts';
 import { isLineOfCompose } from '../../zookeeper/docker/statements.ts';
 import type { IsOwn } from '../ownLinesOnly.ts';
 import { chainCollectors, hasContent, plainLine, statedBySource } from './collector.ts';
-import { findField, lineOfFields } from './json.ts';
+import { lineOfFields } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
+import { labelCollector } from './labels.ts';
 import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
 import { syslogCollector } from './syslogCollector.ts';
 
@@ -100,12 +102,13 @@ const isDockerRecord = (line: string): boolean => line.startsWith('{"log":"');
 const FORMS: readonly Form[] = [
   ...PREFIXES,
   { unwrap: CRI },
+  { unwrap: labelCollector },
   { unwrap: syslogCollector, isOn: (line) => readSyslogLine(line) !== undefined },
   { unwrap: TIME, isAmbiguous: true },
   { unwrap: JSON_RECORD, isOn: isDockerRecord },
   {
     unwrap: JSON_RECORD,
-    isOn: (line) => line.startsWith('{') && findField(jsonValuesIn(line) ?? [], 'message') !== undefined,
+    isOn: (line) => line.startsWith('{') && fieldsIn(jsonValuesIn(line) ?? []).message !== undefined,
     isAmbiguous: true,
   },
 ];

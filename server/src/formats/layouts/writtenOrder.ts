@@ -1,0 +1,148 @@
+import { bySource, byTime, type Entry, HEADER_LENGTH, isShuffled, loggedAt } from './disorder.ts';
+import { LEVEL, STACK_TRACE } from './loggerTextStart.ts';
+
+// Most platforms store each line of a stack trace as an event, and sort events by time alone. So the lines of
+// one instant may be exported in written order, in reverse, grouped by level, or in no order at all.
+
+/** `exception` is the first line of a stack trace, and `frame` any later one. */
+type Role = 'warning' | 'record' | 'exception' | 'frame' | 'other';
+
+interface Event<Item extends Entry = Entry> {
+  readonly entry: Item;
+  readonly role: Role;
+  /** See {@link loggedAt}. */
+  readonly loggedAt: number;
+}
+
+const EXCEPTION_NAME = /\w\.[\w$]{0,120}(?:Exception|Error)\b/;
+/** ZooKeeper logs this stack trace at level INFO. */
+const SHUTDOWN_TRACE = 'java.lang.Exception: shutdown';
+
+function roleOf({ text }: Entry): Role {
+  const start = text.slice(0, HEADER_LENGTH).trimStart();
+  if (STACK_TRACE.test(start)) return /^(?:at |\.\.\. |Caused by)/.test(start) ? 'frame' : 'exception';
+  const level = LEVEL.exec(start)?.[0];
+  if (level === undefined) return 'other';
+  return /INFO|DEBUG|TRACE/.test(level) ? 'record' : 'warning';
+}
+
+function eventOf<Item extends Entry>(entry: Item): Event<Item> {
+  const role = roleOf(entry);
+  return { entry, role, loggedAt: isInTrace({ role }) ? NaN : loggedAt(entry) };
+}
+
+export interface Ordered<Item extends Entry> {
+  readonly entries: readonly Item[];
+  /** Whether some lines of stack traces may still not be below their record. */
+  readonly hasStrayTraces: boolean;
+}
+
+/**
+ * Puts the entries of each source into written order. They are oldest first on the whole. With `sorts`, they are
+ * sorted by the collector's time, unless one has none.
+ */
+export function inWrittenOrder<Item extends Entry>(all: readonly Item[], sorts: boolean): Ordered<Item> {
+  const entries = sorts && all.every(({ time }) => !Number.isNaN(time)) ? all.toSorted(byTime) : all;
+  const given = bySource(entries).map((own) => byInstant(own.map(eventOf)));
+  const reversed = given.map((instants) => instants.map((events) => events.toReversed()));
+  const oriented = disorderOf(reversed) < disorderOf(given) ? reversed : given;
+  const isUnordered = oriented.some(hasStrays);
+  const joined = isUnordered ? oriented.map(withTracesBelowWarnings) : oriented;
+  const sources = joined.map((instants) => instants.flat());
+  const written = isShuffled(sources.map(loggerTimesOf)) ? sources.map(byLoggersTime) : sources;
+  const remaining = new Map(written.map((events) => [events[0]?.entry.source, events.values()]));
+  return {
+    entries: entries.map((entry) => remaining.get(entry.source)?.next().value?.entry ?? entry),
+    hasStrayTraces:
+      isUnordered && joined.some((instants) => hasStrays(instants) || instants.some(isAmbiguous)),
+  };
+}
+
+const hasLevel = ({ role }: Event): boolean => role === 'record' || role === 'warning';
+
+const loggerTimesOf = (events: readonly Event[]): number[] =>
+  events.filter(hasLevel).map((event) => event.loggedAt);
+
+/** Sorts records by the time that their logger wrote. Any other line stays below the one above it. */
+function byLoggersTime<Item extends Event>(events: readonly Item[]): Item[] {
+  let last = -Infinity;
+  const keyed = events.map((event) => {
+    if (!Number.isNaN(event.loggedAt)) last = event.loggedAt;
+    else if (hasLevel(event)) last = event.entry.time;
+    return { event, at: last };
+  });
+  return keyed.sort((a, b) => a.at - b.at || 0).map(({ event }) => event);
+}
+
+function byInstant<Item extends Event>(events: readonly Item[]): Item[][] {
+  const instants: Item[][] = [];
+  for (const [at, event] of events.entries()) {
+    const before = events[at - 1]?.entry;
+    if (before?.time === event.entry.time && byTime(before, event.entry) === 0) instants.at(-1)?.push(event);
+    else instants.push([event]);
+  }
+  return instants;
+}
+
+/** The events of one source, grouped by instant. */
+type Instants = readonly (readonly Event[])[];
+
+/** Counts the stray lines of stack traces, and the records that are older than the one above. */
+function disorderOf(sources: readonly Instants[]): number {
+  let count = 0;
+  for (const instants of sources)
+    for (const [at, events] of instants.entries()) {
+      count += countStrays(instants, at);
+      count += events.filter((event, index) => {
+        const previous = events[index - 1];
+        return (
+          previous !== undefined &&
+          hasLevel(event) &&
+          hasLevel(previous) &&
+          event.loggedAt < previous.loggedAt
+        );
+      }).length;
+    }
+  return count;
+}
+
+/** Counts the lines of stack traces in one instant that cannot belong to the line above them. */
+function countStrays(instants: Instants, at: number): number {
+  const events = instants[at] ?? [];
+  const hasBareWarning = events.some(
+    ({ role }, index) =>
+      role === 'warning' && (events[index + 1] ?? instants[at + 1]?.[0])?.role !== 'exception',
+  );
+  return events.filter(({ role, entry: { text } }, index) => {
+    const above = index > 0 ? events[index - 1] : instants[at - 1]?.at(-1);
+    // An export may begin within a stack trace, and a message may have several lines.
+    if (!above || above.role === 'other') return false;
+    if (role === 'frame') return !isInTrace(above) && !EXCEPTION_NAME.test(above.entry.text);
+    if (role !== 'exception' || !hasBareWarning) return false;
+    return above.role === 'record' ? !text.startsWith(SHUTDOWN_TRACE) : above.role !== 'warning';
+  }).length;
+}
+
+const hasStrays = (instants: Instants): boolean => instants.some((_, at) => countStrays(instants, at) > 0);
+
+/** Whether a stack trace could belong to another warning of its instant than the line above it. */
+function isAmbiguous(events: readonly Event[]): boolean {
+  const start = events.findIndex(({ role }) => role === 'exception');
+  return start >= 0 && events.some(({ role }, at) => role === 'warning' && at !== start - 1);
+}
+
+const isInTrace = ({ role }: Pick<Event, 'role'>): boolean => role === 'exception' || role === 'frame';
+
+/** Moves a stray stack trace below its warning, if it is in one piece and its instant has only one of each. */
+const withTracesBelowWarnings = <Item extends Event>(instants: readonly Item[][]): Item[][] =>
+  instants.map((events, at) => {
+    if (countStrays(instants, at) === 0) return events;
+    const hasOne = (role: Role): boolean => events.filter((event) => event.role === role).length === 1;
+    const trace = events.slice(events.findIndex(isInTrace), events.findLastIndex(isInTrace) + 1);
+    const isWhole = trace[0]?.role === 'exception' && trace.every(isInTrace);
+    if (!isWhole || !hasOne('warning') || !hasOne('exception')) return events;
+    return events.flatMap((event) => {
+      if (event.role === 'warning') return [event, ...trace];
+      return isInTrace(event) ? [] : event;
+    });
+  });
