@@ -11,7 +11,7 @@ export interface ProgramLog {
   readonly lines: readonly string[];
 }
 
-interface Row extends Omit<ProgramLog, 'lines'> {
+export interface Row extends Omit<ProgramLog, 'lines'> {
   readonly text: string;
   /** When the collector received it, in ms. */
   readonly at: number;
@@ -89,7 +89,7 @@ export const mainLogsIn = (folder: string): ProgramLog[] =>
     }));
 
 /** Lists the lines of all programs in the order of their times. */
-function rowsOf(logs: readonly ProgramLog[]): Row[] {
+export function rowsOf(logs: readonly ProgramLog[]): Row[] {
   const start = logs.flatMap(({ lines }) => lines.slice(0, 50).map(timeOf)).find(Boolean) ?? 0;
   const rows = logs.flatMap(({ lines, ...writer }) => {
     let at = lines.map(timeOf).find(Boolean) ?? start;

@@ -1,6 +1,8 @@
 import { t } from '#translate';
 import { cached } from '../log/cached.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
+import { unknownJsonText } from './layouts/exportTexts.ts';
+import { hasMessageName } from './layouts/json.ts';
 import { isJsonExport } from './layouts/jsonExport.ts';
 import { resolveDayMonthOrder } from './layouts/dates.ts';
 import { promptOn } from './notes/prompts.ts';
@@ -40,8 +42,10 @@ export function refusalOf(head: FileHead, refusals: readonly Recognition[], isDa
   const isLog = ((isMostlyTimed || (!isDated && hasTimedEntries(lines))) && !hasPrompt(lines)) || undefined;
   const partialMatch = refusals.find(({ isPartialMatch }) => isPartialMatch);
   const serverLines = hasPrompt(lines) ? [] : lines.filter((line) => SERVER_LINE.test(line));
-  if (partialMatch && (isDated || !FIELD.test(serverLines[0] ?? '')))
-    return { reason: partialMatch.reason, isLog };
+  const [serverLine = ''] = serverLines;
+  if (serverLine.startsWith('{"') && !hasMessageName(serverLine))
+    return { reason: unknownJsonText(head), isLog: true };
+  if (partialMatch && (isDated || !FIELD.test(serverLine))) return { reason: partialMatch.reason, isLog };
   if (isDated) return { reason: genericReason(refusals), isLog };
   if (serverLines.some((line) => isLog ?? hasTime(line)))
     return {

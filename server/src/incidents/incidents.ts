@@ -6,6 +6,7 @@ import { type Cluster, isServing } from '../facts/cluster.ts';
 import { History, historyOf } from '../facts/history/history.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
 import { noteGaps } from '../facts/gaps/noteGaps.ts';
+import { withoutCutEdges } from '../facts/cutExports.ts';
 import { findAllOutages } from '../facts/outages/allOutages.ts';
 import { withElectionStart, withUnloggedElection } from '../facts/outages/elections.ts';
 import { isWait } from '../facts/outages/joining.ts';
@@ -234,9 +235,9 @@ async function analyse(
   );
   return {
     history,
-    serverIncidents: (await withPlannedWork(withImpact(incidents, history), cluster)).map(
-      withSecondStopAdvice,
-    ),
+    serverIncidents: (
+      await withPlannedWork(withImpact(await withoutCutEdges(incidents, cluster), history), cluster)
+    ).map(withSecondStopAdvice),
     losses,
   };
 }

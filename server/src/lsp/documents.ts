@@ -173,13 +173,24 @@ function excerptAt(
       .filter((piece) => piece.isJoined && !piece.continues && piece.line === line && piece.column <= column)
       .map((piece) => ({ ...piece, part })),
   );
-  const piece = pieces.sort((a, b) => a.column - b.column).at(-1);
-  const log = piece?.part ?? notes.parts?.find(({ quoted }) => quoted?.has(line)) ?? notes;
+  const joined = pieces.sort((a, b) => a.column - b.column).at(-1);
+  const log = joined?.part ?? notes.parts?.find(({ quoted }) => quoted?.has(line)) ?? notes;
+  const piece = joined ?? (log === notes ? pieceAround(column, log.quoted?.get(line)) : undefined);
   const textOn = (at: number): string =>
     piece && at === line ? '\0'.repeat(piece.column) + piece.text : (log.quoted?.get(at) ?? '');
   const lines = (from: number, to: number): string[] =>
     Array.from({ length: Math.max(0, to - from) }, (_, index) => textOn(from + index));
   return { uri, source: { lineCount, lines }, log, dialect: log.dialect };
+}
+
+/** A longer line, such as a whole export, is read only this far on each side of a position. */
+const MAX_REACH = 4_000;
+
+function pieceAround(column: number, line = ''): { column: number; text: string } | undefined {
+  const start = Math.max(0, column - MAX_REACH);
+  return line.length > 2 * MAX_REACH
+    ? { column: start, text: line.slice(start, column + MAX_REACH) }
+    : undefined;
 }
 
 /** How long a request waits for the other logs' clocks if its own log has only JVM uptimes and no dates. */

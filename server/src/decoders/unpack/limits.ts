@@ -59,6 +59,19 @@ export class Damaged extends Error {
   override name = 'Damaged';
 }
 
+/** Where an export lacks lines: at its start, at either end, or anywhere because it is in no order. */
+export type Cut = 'start' | 'ends' | 'anywhere';
+
+/** Thrown after the last line of an export that was cut at a limit. */
+export class CutExport extends Damaged {
+  readonly cut: Cut;
+
+  constructor(message: string, cut: Cut) {
+    super(message);
+    this.cut = cut;
+  }
+}
+
 /** Thrown if a file exceeds one of the {@link Limits}. The output before it is valid. */
 export class LimitReached extends Error {
   override name = 'LimitReached';

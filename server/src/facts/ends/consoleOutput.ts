@@ -1,10 +1,10 @@
-import { isFromExcerpts } from '../../files/logFile.ts';
+import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import { isOutputOfZooKeeper } from '../../zookeeper/attachments.ts';
 import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant } from '../../log/instant.ts';
 import { weightOf } from '../../log/record.ts';
-import { readSyslogLine } from '../../log/syslogHeader.ts';
+import { readSyslogLine, syslogMessage } from '../../log/syslogHeader.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { recordsOf, sectionOf } from '../../reading/records/block.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -134,13 +134,22 @@ async function printedIn(
         const raw = section.lines[line - firstLine]?.trimEnd() ?? '';
         const isOfUnit = isAboutUnit(raw, section.lines[record.line - firstLine]);
         const isOwn = isOfUnit || log.isOwn?.(raw) !== false;
-        const text = (isOfUnit ? raw : (log.dialect.unwrap?.(raw).text ?? raw)).slice(0, 1_000).trimEnd();
+        const text = (isOfUnit ? asSyslogText(raw, log) : (log.dialect.unwrap?.(raw).text ?? raw))
+          .slice(0, 1_000)
+          .trimEnd();
         if (text !== '' && !(isWarning && STACK_TRACE.test(text)) && isOwn)
           printedLines.push({ uri: log.uri, line, text });
       }
     }
   }
   return printedLines;
+}
+
+/** Rewrites a record in JSON as the line of a syslog. */
+function asSyslogText(line: string, { dialect }: LogFile): string {
+  const parts = line.startsWith('{') ? readSyslogLine(line) : undefined;
+  const at = dialect.unwrap?.(line).collectedAt;
+  return parts && at !== undefined ? `${new Date(at).toISOString()} ${syslogMessage(parts)}` : line;
 }
 
 /** Whether systemd logged a line about ZooKeeper, on the host of the server's line `header`. */

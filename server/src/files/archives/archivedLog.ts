@@ -144,6 +144,7 @@ export async function openArchivedLog(
       isUnpacked: () => cachedContent.isAvailable,
       firstStamp: firstStamp(bytes, dialect.headerFinder()),
       problem: () => cachedContent.problem,
+      cut: () => cachedContent.cut,
       ...(!hasBlankedLines &&
         !recognition.isRestored && {
           search: (name, find) => cachedContent.search(`${dialect.name} ${name}`, find),

@@ -1,4 +1,5 @@
 import { deserialize, serialize } from 'node:v8';
+import type { Cut } from '../../decoders/unpack/limits.ts';
 import type { LogCache } from '../../passes/passRunner.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -42,6 +43,7 @@ export async function saveReadPages(): Promise<void> {
 export class CachedContent {
   /** Why some bytes are missing. Undefined if none are, or the log has not been read. */
   problem: string | undefined;
+  cut: Cut | undefined;
   readonly #content: Content;
   readonly #cache: LogCache | undefined;
   /** Pages are not worth keeping if opening the log has already extracted it, as from a `.tar.gz`. */
@@ -66,9 +68,10 @@ export class CachedContent {
     use: (source: ByteSource) => Promise<Result>,
     control?: TaskControl,
   ): Promise<Result> {
-    return this.#content.withSource(async ({ source, problem }) => {
+    return this.#content.withSource(async ({ source, problem, cut }) => {
       await this.#load();
       this.problem = problem;
+      this.cut = cut;
       if (this.#cache && !this.#extract) {
         this.#extract = { size: source.size, keptBytes: 0, pages: new Map(), searches: new Map() };
         this.#saveSoon();

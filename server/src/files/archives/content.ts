@@ -124,10 +124,7 @@ export function mappedContent(
   convert: (source: ByteSource) => ByteSource | Promise<ByteSource>,
 ): Content {
   const withSource: Content['withSource'] = (use, control) =>
-    parent.withSource(
-      async ({ source, problem }) => use({ source: await convert(source), problem }),
-      control,
-    );
+    parent.withSource(async (bytes) => use({ ...bytes, source: await convert(bytes.source) }), control);
   return {
     ...parent,
     withSource,

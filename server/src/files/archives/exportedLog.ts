@@ -1,11 +1,13 @@
 // The one path from an export to its log: decode the entries, put them in order, and write them as lines.
 import { t } from '#translate';
 import { jsonEntries, type JsonRange, MAX_ENTRIES } from '../../decoders/unpack/jsonEntries.ts';
-import { Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
+import { type Cut, CutExport, Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
 import {
   CsvMessages,
   csvTableIn,
   cutText,
+  type Entry,
+  orderOf,
   type ExportedLine,
   exportedLines,
   type ExportedMessage,
@@ -28,8 +30,8 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 /** An export as a log. */
 export interface ConvertedLog {
   readonly lines: Iterable<ExportedLine>;
-  /** How many entries the export has. */
-  readonly count: number;
+  /** As the export has them. */
+  readonly entries: readonly Entry[];
   readonly hasStrayTraces: boolean;
   /** Why entries are missing or cannot be used, for display after the file name. */
   readonly problems: readonly (string | undefined)[];
@@ -47,7 +49,7 @@ export async function* writeLog(
   bytes: Buffer,
   control?: TaskControl,
 ): AsyncGenerator<Uint8Array> {
-  const { lines, count, hasStrayTraces, problems } = await convert(bytes, control);
+  const { lines, entries, hasStrayTraces, problems } = await convert(bytes, control);
   let chunk: Uint8Array[] = [];
   let size = 0;
   for (const { text } of lines) {
@@ -61,8 +63,17 @@ export async function* writeLog(
   yield Buffer.concat(chunk);
   const ends =
     bytes.toString('utf8', 0, END_BYTES) + bytes.toString('utf8', Math.max(0, bytes.length - END_BYTES));
-  const all = [cutText(ends, count), ...problems, hasStrayTraces && strayTracesText()].filter(Boolean);
-  if (all.length > 0) throw new Damaged(all.join(t('; ')));
+  const cut = cutText(ends, entries.length);
+  const problem = [cut, ...problems, hasStrayTraces && strayTracesText()].filter(Boolean).join(t('; '));
+  if (cut !== undefined) throw new CutExport(problem, whereCut(entries, ends));
+  if (problem !== '') throw new Damaged(problem);
+}
+
+/** A limit keeps the first entries, but Grafana can show the newest in either order. Loki cuts by time in any order. */
+function whereCut(entries: readonly Entry[], ends: string): Cut {
+  const order = orderOf(entries);
+  if (order === 'none' && ends.includes('"_source"')) return 'anywhere';
+  return order === 'newest first' ? 'start' : 'ends';
 }
 
 const LINE_END = Buffer.of(LF);
@@ -100,8 +111,12 @@ export const convertLines: Converter = async (bytes, control = {}) => {
     for (const { line, time } of entries)
       yield { text: bytes.subarray(starts[line], (starts[line + 1] ?? 0) - 1), line, time };
   }
-  const count = all.filter(({ time }) => !Number.isNaN(time)).length;
-  return { lines: lines(), count, hasStrayTraces, problems: [] };
+  return {
+    lines: lines(),
+    entries: all.filter(({ time }) => !Number.isNaN(time)),
+    hasStrayTraces,
+    problems: [],
+  };
 };
 
 export const LINES_PER_YIELD = 200;
@@ -118,7 +133,7 @@ function logOf(
     all.length > MAX_ENTRIES ? t('only the first {0} entries were read', MAX_ENTRIES) : problem,
     lacksHosts ? missingHostText(fieldNames) : undefined,
   ];
-  return { lines, count: messages.length, hasStrayTraces, problems };
+  return { lines, entries: messages, hasStrayTraces, problems };
 }
 
 /** Reads one JSON document, or several in a row. */

@@ -10,11 +10,12 @@ import {
   isJsonExport,
   isJsonWithLogLines,
   isOutOfOrder,
-  type LineEntry,
+  mayLackHosts,
   mayBeOutOfOrder,
   sampleBytesFor,
   sampleDecoder,
   unknownJsonText,
+  whyServersAreUnknown,
 } from '../../formats/exports.ts';
 import type { FileHead } from '../../log/format.ts';
 import { linesOf, wholeLinesAt } from '../../passes/sampleLines.ts';
@@ -64,21 +65,39 @@ export async function exportKindOf(source: ByteSource): Promise<ExportKind | und
 
 const WINDOWS = 32;
 
-/** Checks windows that are spread over a file, or all of a small one. */
-async function isRestOutOfOrder(head: FileHead, file: ByteSource): Promise<boolean> {
-  const sampleBytes = sampleBytesFor(head);
-  if (head.isWhole || sampleBytes === 0 || file.size > MAX_BYTES) return false;
-  const check = async (source: ByteSource): Promise<boolean> => {
-    const decode = sampleDecoder(head);
+/** Converts the lines of windows that are spread over a file, or all of a small one. Rejects with an I/O error. */
+function sampleOf<Item>(
+  file: ByteSource,
+  bytes: number,
+  convert: (line: string, index: number) => Item,
+): Promise<Item[]> {
+  const sample = async (source: ByteSource): Promise<Item[]> => {
     const yielder = new Yielder();
     const step = Math.ceil(source.size / WINDOWS);
-    const entries: LineEntry[] = [];
+    const items: Item[] = [];
     for (let from = 0; from < source.size; from += step)
-      for (const line of linesOf(await wholeLinesAt(source, from, Math.min(step, sampleBytes / WINDOWS))))
-        if (entries.push(decode(line, entries.length)) % LINES_PER_YIELD === 0) await yielder.yieldIfDue();
-    return isOutOfOrder(head, entries);
+      for (const line of linesOf(await wholeLinesAt(source, from, Math.min(step, bytes / WINDOWS))))
+        if (items.push(convert(line, items.length)) % LINES_PER_YIELD === 0) await yielder.yieldIfDue();
+    return items;
   };
-  return file.unpack ? file.unpack(check) : check(file);
+  return file.unpack ? file.unpack(sample) : sample(file);
+}
+
+async function isRestOutOfOrder(head: FileHead, source: ByteSource): Promise<boolean> {
+  const bytes = sampleBytesFor(head);
+  if (head.isWhole || bytes === 0 || source.size > MAX_BYTES) return false;
+  return isOutOfOrder(head, await sampleOf(source, bytes, sampleDecoder(head)));
+}
+
+const HOST_SAMPLE_BYTES = 512 << 10;
+
+/** Refuses a server log that is an export of several servers without their hosts. Rejects with an I/O error. */
+export async function whyHostsAreMissing(head: FileHead, source: ByteSource): Promise<string | undefined> {
+  if (!mayLackHosts(head) || source.size > MAX_BYTES) return undefined;
+  return whyServersAreUnknown(
+    head,
+    head.isWhole ? head.lines : await sampleOf(source, HOST_SAMPLE_BYTES, String),
+  );
 }
 
 /** A file that may be an export, on disk or in an archive. */

@@ -3,7 +3,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { CompressedBytes } from '../../decoders/unpack/compressedBytes.ts';
-import { Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
+import { type Cut, CutExport, Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
 import { TempFile } from './tempFile.ts';
 
 /** Names the limit that was reached, and what the user can do. */
@@ -28,6 +28,7 @@ export interface UnpackedBytes {
   readonly source: ByteSource;
   /** Why some bytes are missing, for display after the file name. Undefined if they are complete. */
   readonly problem: string | undefined;
+  readonly cut?: Cut | undefined;
 }
 
 /**
@@ -147,6 +148,7 @@ export class UnpackedStore {
     let size = 0;
     let target: TempFile | CompressedBytes | undefined;
     let problem: string | undefined;
+    let cut: Cut | undefined;
     try {
       await unpack(async (chunk) => {
         size += chunk.length;
@@ -165,12 +167,14 @@ export class UnpackedStore {
         throw writeProblem(error, this.#folder);
       }
       problem = error instanceof LimitReached ? limitText(error) : error.message;
+      if (error instanceof CutExport) ({ cut } = error);
     }
     target ??= await withChunks(new CompressedBytes(), buffered);
     if (target instanceof CompressedBytes) target.end();
     return {
       source: target,
       problem,
+      cut,
       memory: target instanceof CompressedBytes ? target.memoryBytes : 0,
       disk: target instanceof TempFile ? target.size : 0,
       readers: 0,

@@ -1,5 +1,5 @@
 // Builds the log of a recognised file, and those that share the file.
-import { join } from 'node:path';
+import { basename, join, sep } from 'node:path';
 import { HEAD_BYTES, type Recognised } from '../../formats/detect.ts';
 import { unlessRewritten } from '../../passes/rewritten.ts';
 import type { LogFile } from '../logFile.ts';
@@ -59,10 +59,12 @@ function partsOf(
     const { dialect } = recognition;
     const withDialect: OpenedLog = { ...(lines ? onlyLinesOf(file, lines) : file), dialect };
     const timeIndex = runOnce((control) => reader.timeIndexOf(withDialect, control));
+    // A pipe has no path, but its sources need one to be grouped by host. A short text is only a paste.
+    const filePath = namingPath ?? (stated?.host && file.size > HEAD_BYTES ? sep + basename(uri) : undefined);
     const path =
-      namingPath === undefined || !isFromOwnServer
+      filePath === undefined || !isFromOwnServer
         ? namingPath
-        : join(`${namingPath}!`, place ?? join(lines?.server ?? name, 'zookeeper.log'));
+        : join(`${filePath}!`, place ?? join(lines?.server ?? name, 'zookeeper.log'));
     return {
       ...withDialect,
       uri: `${uri}#${encodeURIComponent(name)}`,

@@ -5,7 +5,7 @@ import { detectGenericLog, looksWrapped, type Recognised, statedIn } from '../..
 import type { Stated } from '../../log/wrapping.ts';
 import { tryReadHead } from '../../passes/recogniseFile.ts';
 import { SMALL_BYTES } from '../../passes/sampleLines.ts';
-import { orderedUri } from '../archives/exports.ts';
+import { orderedUri, whyHostsAreMissing } from '../archives/exports.ts';
 import { describeForeign } from '../attachment.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import { type LinesOfServer, logsInFile, serversInFile } from '../serversInFile.ts';
@@ -18,10 +18,27 @@ export const supportedLog: Recogniser = async (file) => {
   if (!('found' in verdict)) return undefined;
   const { found } = verdict;
   const convertedUri = asCsv(file)?.convertedUri ?? (await orderedUri(file, found));
-  const maySplit = found.dialect.catalogue && !(convertedUri ?? found.parts ?? found.standIn);
+  const isOneSource = found.dialect.catalogue && !(found.parts ?? found.standIn);
+  const maySplit = isOneSource && convertedUri === undefined;
   const servers = maySplit ? await serversInFile(file.source, head, file.headBytes, found.dialect) : [];
-  return withConvertedUri(await createLog(file, found, servers), convertedUri);
+  const mayLackHosts = isOneSource && !found.collector && servers.length === 0 && !asCsv(file);
+  const reason = mayLackHosts ? await whyHostsAreMissing(head, file.source) : undefined;
+  if (reason === undefined) return withConvertedUri(await createLog(file, found, servers), convertedUri);
+  return asOtherLog(file, detectGenericLog(head), {
+    reason,
+    ...(convertedUri !== undefined && { convertedUri }),
+  });
 };
+
+/** Describes a known file, whose lines can still be searched by time. */
+const asOtherLog = async (
+  file: Candidate,
+  generic: Recognised | undefined,
+  found: Pick<Unusable, 'reason' | 'convertedUri'>,
+): Promise<Unusable> => ({
+  ...knownFile(file, found),
+  ...(generic && { genericLog: withConvertedUri(await createLog(file, generic), found.convertedUri) }),
+});
 
 /** Says why no recogniser took a file, and what use it has all the same. */
 export async function foreignFile(file: Candidate): Promise<Unusable> {
@@ -29,13 +46,11 @@ export async function foreignFile(file: Candidate): Promise<Unusable> {
   const refusals = 'refusals' in verdict ? verdict.refusals : [];
   const generic = detectGenericLog(head);
   const convertedUri = generic && (await orderedUri(file, generic));
-  if (generic && convertedUri !== undefined) {
-    const reason = t('the lines are out of order, so they are read from a sorted copy');
-    return {
-      ...knownFile(file, { reason, convertedUri }),
-      genericLog: withConvertedUri(await createLog(file, generic), convertedUri),
-    };
-  }
+  if (convertedUri !== undefined)
+    return asOtherLog(file, generic, {
+      reason: t('the lines are out of order, so they are read from a sorted copy'),
+      convertedUri,
+    });
   const output = asOutput(file);
   return {
     uri: file.uri,

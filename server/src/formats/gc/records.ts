@@ -107,9 +107,15 @@ function fieldsOf(event: GcEvent): Fields {
   const add = (name: string, value: FieldValue | undefined): void => {
     if (value !== undefined) fields[name] = value;
   };
+  const addTimes = (): void => {
+    add('userS', event.cpu?.userS);
+    add('sysS', event.cpu?.sysS);
+    add('realS', event.cpu?.realS);
+    add('gcId', event.gcId);
+  };
   if (event.kind === 'other' && event.durationMs === undefined) {
     add('uptimeS', event.uptimeS);
-    add('gcId', event.gcId);
+    addTimes();
     return fields;
   }
   add('cause', event.cause);
@@ -124,9 +130,6 @@ function fieldsOf(event: GcEvent): Fields {
   add('beforeKb', event.heap?.beforeKb);
   add('afterKb', event.heap?.afterKb);
   add('capacityKb', event.heap?.capacityKb);
-  add('userS', event.cpu?.userS);
-  add('sysS', event.cpu?.sysS);
-  add('realS', event.cpu?.realS);
-  add('gcId', event.gcId);
+  addTimes();
   return fields;
 }

@@ -91,6 +91,16 @@ export function restartsOnMostHosts(entries: readonly Entry[]): boolean {
   return restarting.length > Math.max(1, hosts.length / 2);
 }
 
+/** In which order a platform gave its entries. */
+export type Order = 'oldest first' | 'newest first' | 'none';
+
+export function orderOf(entries: readonly Entry[]): Order {
+  const isBackwards = runsBackwards(entries);
+  const oriented = isBackwards ? entries.toReversed() : entries;
+  if (isUnsorted(oriented) || restartsOnMostHosts(oriented)) return 'none';
+  return isBackwards ? 'newest first' : 'oldest first';
+}
+
 /** Whether any entry comes before an earlier one of its source. */
 export const hasStepBack = (entries: readonly Entry[]): boolean =>
   bySource(entries).some((own) => own.some((entry, at) => byTime(entry, own[at - 1] ?? entry) < 0));

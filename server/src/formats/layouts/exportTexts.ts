@@ -3,6 +3,9 @@ import { t } from '#translate';
 import type { FileHead } from '../../log/format.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { formatCount } from '../../protocol/units.ts';
+import { hasSingleLogger } from '../sourceSampler.ts';
+import { LEVEL } from './loggerTextStart.ts';
+import { alternatesServers } from './mixedServers.ts';
 
 /** Elasticsearch's `hits.total`, and the statistics of CloudWatch Logs Insights. */
 const TOTAL =
@@ -43,7 +46,7 @@ function listOf(names: readonly string[]): string {
 }
 
 /** Lists the names in the JSON that a file begins with. */
-export const fieldNamesIn = ({ lines }: FileHead): string[] => [
+const fieldNamesIn = ({ lines }: FileHead): string[] => [
   ...new Set(
     Array.from(lines.join('\n').matchAll(/[{,]\s{0,80}"([\w@.-]{1,80})" ?:/g), ([, name = '']) => name),
   ),
@@ -56,7 +59,26 @@ export const unknownJsonText = (head: FileHead): string =>
   );
 
 export const missingHostText = (fieldNames: readonly string[]): string =>
-  t(
-    'the export has lines of several servers, but no field that is known to name the host. Its fields are: {0}. Export it again with a field named host or pod',
-    listOf(fieldNames),
+  t('no field is known to name the host. Its fields are: {0}', listOf(fieldNames));
+
+/** A record in JSON, a line that was converted from an export, or one of Grafana's or logcli's. */
+const EXPORTED_LINE = /^(?:\{(?!"log":")|\d{13}\s|\d{4}-\d\d-\d\dT[\d:]{8}(?:\.\d{3}Z?|\S{1,6} \{\}) )/;
+/** Fewer lines are an excerpt, whose lines are attributed one by one. */
+const MIN_RECORDS = 100;
+
+/** Whether a server log may be an export without hosts. */
+export function mayLackHosts(head: FileHead): boolean {
+  const record = head.lines.find((line) => LEVEL.test(line));
+  return EXPORTED_LINE.test(record ?? '') && !hasSingleLogger(head);
+}
+
+/** Refuses such an export if its `lines` are from several servers. Undefined if they are not. */
+export function whyServersAreUnknown(head: FileHead, lines: readonly string[]): string | undefined {
+  if (lines.filter((line) => LEVEL.test(line)).length < MIN_RECORDS || !alternatesServers(lines))
+    return undefined;
+  const reason = t(
+    'the export has lines of several servers, and does not say whose each is. Export it as JSON or CSV, with a field named host or pod',
   );
+  const [first = ''] = head.lines;
+  return first.startsWith('{') ? [reason, missingHostText(fieldNamesIn(head))].join(t('; ')) : reason;
+}

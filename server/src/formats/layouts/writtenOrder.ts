@@ -1,3 +1,4 @@
+import { only } from '../../log/listsBy.ts';
 import { bySource, byTime, type Entry, HEADER_LENGTH, isShuffled, loggedAt } from './disorder.ts';
 import { LEVEL, STACK_TRACE } from './loggerTextStart.ts';
 
@@ -47,9 +48,11 @@ export function inWrittenOrder<Item extends Entry>(all: readonly Item[], sorts: 
   const reversed = given.map((instants) => instants.map((events) => events.toReversed()));
   const oriented = disorderOf(reversed) < disorderOf(given) ? reversed : given;
   const isUnordered = oriented.some(hasStrays);
+  const areShuffled = isShuffled(oriented.map((instants) => loggerTimesOf(instants.flat())));
   const joined = isUnordered ? oriented.map(withTracesBelowWarnings) : oriented;
-  const sources = joined.map((instants) => instants.flat());
-  const written = isShuffled(sources.map(loggerTimesOf)) ? sources.map(byLoggersTime) : sources;
+  const certain =
+    isUnordered && areShuffled ? joined.map((instants) => instants.map(withoutGuessedTraces)) : joined;
+  const written = certain.map((instants) => (areShuffled ? byLoggersTime(instants.flat()) : instants.flat()));
   const remaining = new Map(written.map((events) => [events[0]?.entry.source, events.values()]));
   return {
     entries: entries.map((entry) => remaining.get(entry.source)?.next().value?.entry ?? entry),
@@ -62,6 +65,21 @@ const hasLevel = ({ role }: Event): boolean => role === 'record' || role === 'wa
 
 const loggerTimesOf = (events: readonly Event[]): number[] =>
   events.filter(hasLevel).map((event) => event.loggedAt);
+
+/**
+ * In a shuffled instant, a stack trace is below a warning only by chance. It is moved below the only one, or else away
+ * from all, so that no warning is quoted with another's exception.
+ */
+function withoutGuessedTraces<Item extends Event>(events: readonly Item[]): readonly Item[] {
+  const withRole = (role: Role): Item[] => events.filter((event) => event.role === role);
+  const exceptions = withRole('exception');
+  const owner = (exceptions.length === 1 && only(withRole('warning'))) || withRole('record').at(-1);
+  if (!owner || exceptions.length === 0) return events;
+  const trace = [...exceptions, ...withRole('frame')];
+  return events
+    .filter((event) => !isInTrace(event))
+    .flatMap((event) => (event === owner ? [event, ...trace] : event));
+}
 
 /** Sorts records by the time that their logger wrote. Any other line stays below the one above it. */
 function byLoggersTime<Item extends Event>(events: readonly Item[]): Item[] {

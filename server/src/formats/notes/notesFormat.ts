@@ -32,7 +32,7 @@ export const notesRecognition: Recognised = {
     resolution: 1,
     headerFinder: () => ({ stampAt: () => NO_STAMP }),
     read: () => [],
-    ids: bareIdsOn,
+    ids: idsAfterPadding,
     colours: (lines) => lines.map((line) => idColours(bareIdsOn(line))),
     tokens: (lines, index) => tokensOf([lines[index] ?? ''], 0),
   },
@@ -45,6 +45,16 @@ const ROLE_NAME = /\b(?:leader|follower|observer)\b/i;
 const BARE_ZXID = /\b0x[1-9a-f][0-9a-f]{8,11}\b/g;
 /** No client requests a longer session timeout. A larger value means that the Base64 text is not a ping. */
 const MAX_TIMEOUT_MS = 3_600_000;
+
+/** A part of a long line has NULs in place of all text before it. */
+function idsAfterPadding(line: string): Token[] {
+  const skipped = Math.max(0, line.search(/[^\0]/));
+  return bareIdsOn(line.slice(skipped)).map((token) => ({
+    ...token,
+    start: skipped + token.start,
+    end: skipped + token.end,
+  }));
+}
 
 function bareIdsOn(line: string): Token[] {
   const payload = PAYLOAD_LINE.exec(line);

@@ -73,7 +73,12 @@ export async function findApplications(
       const isJvm = programLogs.some(({ lines }) =>
         lines.some(({ kind, library = 'Java' }) => kind !== 'reaction' && /Java|Curator/.test(library)),
       );
-      const namedGcLogs = gcLogs.filter((gcLog) => isNamedAfter(gcLog, stem));
+      const namedGcLogs = [
+        ...gcLogs.filter((gcLog) => isNamedAfter(gcLog, stem)),
+        ...logs.filter(
+          (log) => !gcLogs.includes(log) && programLogs.some((part) => isTaggedAfter(log, part.log)),
+        ),
+      ];
       const unownedGcLogs = isOnServerHost ? [] : gcLogs.filter((gcLog) => !hasOwner(gcLog));
       const owner = programLogs[0]?.log.path === undefined ? '' : folderOwnerOf(join(folder, stem));
       const statedHost =
@@ -89,6 +94,15 @@ export async function findApplications(
       };
     });
   });
+}
+
+/** Whether a GC log in a syslog or an export has the host of a program, and a tag like `shop-gc` for `shop`. */
+function isTaggedAfter({ dialect, stated }: LogFile, { stated: owner }: LogFile): boolean {
+  if (!dialect.hasPauses || !stated?.program || !owner?.program || !owner.host) return false;
+  const tag = wordsOf(stated.program);
+  const isNamed =
+    !ZOOKEEPER_NAME.test(stated.program) && wordsOf(owner.program).every((word) => tag.includes(word));
+  return isNamed && stated.host === owner.host;
 }
 
 /** Returns the URIs of the logs that must not be mistaken for a server's. */

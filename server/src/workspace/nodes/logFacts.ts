@@ -100,7 +100,8 @@ async function readEnds(log: LogFile, control?: TaskControl): Promise<LogFacts> 
     !changes.some(({ change }) => change.kind === 'start' || change.kind === 'mode');
   const hasQuotedGap =
     log.quoted !== undefined && changes.some(({ stamp, after = stamp }) => stamp - after > MAX_QUOTED_GAP_MS);
-  const hasMissingLines = rest.hasMissingLines || isMixed || hasQuotedGap;
+  const hasMissingLines =
+    rest.hasMissingLines || isMixed || hasQuotedGap || log.compressed?.cut?.() === 'anywhere';
   const isExcerpt = hasMissingLines || rest.hasOnlyWarnings;
   return {
     facts: (isExcerpt ? withAddressOwners(facts) : facts).map((fact) => locatedFact(log, fact)),

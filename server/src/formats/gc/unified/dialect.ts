@@ -148,6 +148,9 @@ function linkSummaries(lines: readonly SectionLine[]): void {
     if (cpu && summary) {
       summary.cpu = cpu;
       summariesById.delete(gcEvent.gcId as number);
+    } else if (cpu) {
+      // In a shared file, the summary may be many lines above.
+      line.cpu = cpu;
     }
   }
 }
