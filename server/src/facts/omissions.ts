@@ -57,8 +57,11 @@ export class Omissions {
   /** The omissions that concern a span. */
   within({ from, to }: Span): Omission[] {
     // Damage shows only when a file is read, which any fact may have done by now.
-    for (const note of partlyReadNotes(this.#files)) this.add(note);
-    return [...this.#spansByNote].flatMap(([note, spans]) => {
+    const aboutFiles = partlyReadNotes(this.#files);
+    for (const note of aboutFiles) this.add(note);
+    // What a file lacks comes first, because it explains other omissions.
+    const rank = ([note]: [string, unknown]): number => Number(!aboutFiles.includes(note));
+    return [...this.#spansByNote].sort((a, b) => rank(a) - rank(b)).flatMap(([note, spans]) => {
       const overlapping = [...spans.values()].filter((span) => span.from <= to && span.to >= from);
       return overlapping.length === 0 ? [] : [{ note, span: enclosingSpan(overlapping) }];
     });

@@ -36,6 +36,9 @@ export class MissingLineDetector {
   #lostAt = NaN;
   /** The time of the last record, if that announced a role. Otherwise NaN. */
   #announcedAt = NaN;
+  /** Whether a part between two records was not read. Any line may be there. */
+  #hasGap = false;
+  #hasRecords = false;
   /** The first bytes of the file. */
   #head = '';
 
@@ -51,6 +54,7 @@ export class MissingLineDetector {
   add(change: RoleChange | undefined, stamp: number, record?: LogRecord): void {
     const [, isAccepted, client] = SESSION_REQUEST.exec(record?.message ?? '') ?? [];
     if (client !== undefined) this.#clients[isAccepted ? 'accepted' : 'asking'].add(client);
+    this.#hasRecords = true;
     this.#lacksLooking ||= stamp - this.#lostAt > MAX_SHUTDOWN_MS;
     this.#lacksConfirmation ||= stamp - this.#announcedAt > MAX_CONFIRMATION_MS;
     this.#announcedAt = isAnnouncement(change) ? stamp : NaN;
@@ -91,6 +95,7 @@ export class MissingLineDetector {
   skip(): void {
     this.#lostAt = this.#announcedAt = this.#lookingAt = NaN;
     this.#awaitsRole = false;
+    this.#hasGap ||= this.#hasRecords;
   }
 
   /**
@@ -104,15 +109,17 @@ export class MissingLineDetector {
   get hasMissingLines(): boolean {
     // grep prints `--` between matches.
     if (/\n--\r?\n/.test(this.#head) || this.#lacksConfirmation) return true;
-    if (this.#elections === 0 && Math.max(this.#steps.votes, this.#steps.results) > 1) return true;
-    if (this.#joins === 0 && !this.#becameLeader && (this.#lacksRole || this.#awaitsRole)) return true;
+    const neverLooked = this.#elections === 0 && !this.#hasGap;
+    const neverJoined = this.#joins === 0 && !this.#hasGap;
+    if (neverLooked && Math.max(this.#steps.votes, this.#steps.results) > 1) return true;
+    if (neverJoined && !this.#becameLeader && (this.#lacksRole || this.#awaitsRole)) return true;
     // In a random sample of lines, hardly any session has both its request and its answer.
     const { asking, accepted } = this.#clients;
     const pairs = [...accepted].filter((client) => asking.has(client)).length;
     if (Math.min(asking.size, accepted.size) >= Math.max(MIN_SESSIONS, 4 * pairs)) return true;
     // One server cannot log as leader and as follower without announcing a role in between.
     const isMixed = this.#hasLeaderLines && this.#losses > 0 && !this.#becameLeader;
-    return this.lacksJoins || (this.#joins === 0 && (this.#lacksLooking || isMixed));
+    return this.lacksJoins || (neverJoined && (this.#lacksLooking || isMixed));
   }
 
   /**

@@ -80,7 +80,12 @@ const STREAM_TOLERANCE_MS = 999;
 
 /** Whether the times of a source go back and forth, as no clock does. */
 export const isUnsorted = (entries: readonly Entry[]): boolean =>
-  bySource(entries).some((own) => exceeds(countSteps([timesOf(own)], STREAM_TOLERANCE_MS), UNSORTED_RATIO));
+  bySource(entries)
+    .map((own) => [timesOf(own)])
+    .some((times) => exceeds(countSteps(times, STREAM_TOLERANCE_MS), UNSORTED_RATIO) || isRandom(countSteps(times)));
+
+/** In a random order, half of all steps go back, however short they are. */
+const isRandom = (steps: Steps): boolean => steps.back >= 10 && exceeds(steps, 2 / 3);
 
 /** Whether the times of most hosts go back, as from one shard of an index to the next. */
 export function restartsOnMostHosts(entries: readonly Entry[]): boolean {
