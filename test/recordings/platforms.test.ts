@@ -63,8 +63,9 @@ async function findingsIn(path: string, options?: CommandOptions): Promise<strin
 }
 
 describe('no platform, order, neighbour or pipe changes a cause, a server or a time', () => {
+  // The folders of `healthy-two-ensembles` are not hosts.
   const all = someRecordings(['faults', 'sites'], 1).filter(({ name }) =>
-    /^faults|kafka-2\.8|hbase-rs|hbase-quorum/.test(name),
+    /^faults\/(?!healthy-two)|kafka-2\.8|hbase-rs|hbase-quorum/.test(name),
   );
   const recordings = shuffled(all, ({ name }) => name);
   for (const [at, [file, write]] of Object.entries(PLATFORMS).entries()) {

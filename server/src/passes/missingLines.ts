@@ -119,7 +119,7 @@ export class MissingLineDetector {
     if (Math.min(asking.size, accepted.size) >= Math.max(MIN_SESSIONS, 4 * pairs)) return true;
     // One server cannot log as leader and as follower without announcing a role in between.
     const isMixed = this.#hasLeaderLines && this.#losses > 0 && !this.#becameLeader;
-    return this.lacksJoins || (neverJoined && (this.#lacksLooking || isMixed));
+    return (this.lacksJoins && !this.#hasGap) || (neverJoined && (this.#lacksLooking || isMixed));
   }
 
   /**
