@@ -9,7 +9,7 @@ import {
 import type { Dialect } from '../log/format.ts';
 import { NO_STAMP, type Stamp } from '../log/instant.ts';
 import type { SyslogWriter } from '../log/syslogHeader.ts';
-import { stampBefore } from '../reading/records/nearbyHeaders.ts';
+import { stampBefore, stampNearEnd } from '../reading/records/nearbyHeaders.ts';
 import type { BufferedBytes, FoundLine } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
 import { byteOrderMark } from '../reading/text/lines.ts';
@@ -155,7 +155,7 @@ export class ClientLogReader {
       ...(this.#programs.size > 0 && { programs: [...this.#programs] }),
       ...(this.#writers.size > 0 && { writers: [...this.#writers.values()] }),
       ...(droppedUntil !== undefined && { droppedUntil }),
-      lastStamp: await this.#stampBefore(this.#source.size, Number.MAX_SAFE_INTEGER),
+      lastStamp: await stampNearEnd(this.#source, this.#dialect),
     };
   }
 

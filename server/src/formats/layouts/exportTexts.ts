@@ -4,6 +4,7 @@ import type { FileHead } from '../../log/format.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { formatCount } from '../../protocol/units.ts';
 import { hasSingleLogger } from '../sourceSampler.ts';
+import { hasMessageName } from './json.ts';
 import { LEVEL } from './loggerTextStart.ts';
 import { alternatesServers } from './mixedServers.ts';
 
@@ -80,5 +81,6 @@ export function whyServersAreUnknown(head: FileHead, lines: readonly string[]): 
     'the export has lines of several servers, and does not say whose each is. Export it as JSON or CSV, with a field named host or pod',
   );
   const [first = ''] = head.lines;
+  if (first.startsWith('{') && !hasMessageName(first)) return unknownJsonText(head);
   return first.startsWith('{') ? [reason, missingHostText(fieldNamesIn(head))].join(t('; ')) : reason;
 }

@@ -56,6 +56,7 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: false });
 const FIRST_WINDOW_BYTES = 4 << 10;
 /** The largest window, and how many bytes of a log's own lines are searched. */
 const MAX_DISTANCE = 1 << 20;
+const NEEDLE_BYTES = 4;
 
 /** Some whole lines of a file, and the byte at which they begin. */
 interface Window {
@@ -65,18 +66,20 @@ interface Window {
 
 /**
  * Reads backwards from the line that starts at a byte, through a MiB of a log's lines. In a shared file, the lines
- * of other logs do not count. Rejects with an I/O error.
+ * of other logs do not count. It stops once it has passed the byte `limit`. Rejects with an I/O error.
  */
 export async function* windowsBefore(
   source: ByteSource,
   dialect: Dialect,
   offset: number,
+  limit = 0,
 ): AsyncGenerator<Window> {
   const finder = dialect.headerFinder();
-  const needle = dialect.prefix?.needle;
+  // The end of a host's name is rarer than its start, and so is quicker to search for.
+  const needle = dialect.prefix && Buffer.from(dialect.prefix.needle.subarray(-NEEDLE_BYTES));
   let ownBytes = 0;
   let size = FIRST_WINDOW_BYTES;
-  for (let to = offset; to > 0 && ownBytes < MAX_DISTANCE; size = Math.min(4 * size, MAX_DISTANCE)) {
+  for (let to = offset; to > limit && ownBytes < MAX_DISTANCE; size = Math.min(4 * size, MAX_DISTANCE)) {
     const from = Math.max(0, to - size);
     const read = await bytesAt(source, from, to - from);
     const first = from === 0 ? 0 : read.indexOf(LF) + 1 || read.length;
@@ -84,7 +87,7 @@ export async function* windowsBefore(
     if (bytes.length === 0 && (size === MAX_DISTANCE || from === 0)) return;
     to = from + first;
     // Converting stamps needs the number of all lines in between.
-    if (needle && !dialect.restamp && !bytes.includes(Buffer.from(needle))) continue;
+    if (needle && !dialect.restamp && !bytes.includes(needle)) continue;
     yield { bytes, offset: to };
     for (const { start, end } of linesIn(bytes))
       if (!finder.isFromOtherLog?.(bytes, start, end)) ownBytes += end + 1 - start;
@@ -111,9 +114,10 @@ export async function stampBefore(
   dialect: Dialect,
   offset: number,
   line?: number,
+  limit = 0,
 ): Promise<Stamp | undefined> {
   let firstLine = dialect.restamp && line;
-  for await (const { bytes } of windowsBefore(source, dialect, offset)) {
+  for await (const { bytes } of windowsBefore(source, dialect, offset, limit)) {
     const lines = linesIn(bytes);
     firstLine &&= Math.max(0, firstLine - lines.length);
     const finder = dialect.headerFinder(firstLine);
@@ -124,3 +128,7 @@ export async function stampBefore(
   }
   return undefined;
 }
+
+/** Finds the last timestamp in the last MiB of a file. In a shared file, only its index shows an earlier one quickly. */
+export const stampNearEnd = (source: ByteSource, dialect: Dialect): Promise<Stamp | undefined> =>
+  stampBefore(source, dialect, source.size, Number.MAX_SAFE_INTEGER, Math.max(0, source.size - MAX_DISTANCE));
