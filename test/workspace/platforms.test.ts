@@ -76,13 +76,13 @@ describe('the order of JSON lines', () => {
       logged(500, 'INFO'),
       logged(100, 'INFO'),
       logged(600, 'INFO'),
-      logged(200, 'INFO'),
+      ...[200, 850, 150, 650, 250, 750, 350].map((ms) => logged(ms, 'INFO')),
     ];
     const text = await convertedText(
       convertLines,
       jsonLines(shuffled.map((message) => record('a', 20, message))),
     );
-    assert.equal(text.match(/(?<=step )\d/g)?.join(''), '12356789');
+    assert.equal(text.match(/(?<=step )\d/g)?.join(''), '11223356677889');
     assert.match(text, /INFO step \d+"\}\n.*EOFException"\}\n.*at A\.b/);
     assert.match(text, /could not be matched/);
   });
@@ -214,6 +214,17 @@ it('a filter that names a log of an unsorted dump selects its lines in the sorte
     filter: { logs: [`${folder.uri('dump.json')}#zk-2`] },
   });
   assert.deepEqual([...new Set(rows.map(({ source }) => sources[source]?.server))], ['2']);
+});
+
+it("a filter that names a log by all of logcli's labels selects its lines", async () => {
+  const logs = [
+    ...serversOf(serversWithSessions()),
+    logOf('zk-2', 'kafka', kafkaLog(javaConnects('10:01:00'))),
+  ];
+  const folder = new LogFolder({ 'logcli.txt': PLATFORMS['logcli.txt'](eventsOf(logs)) });
+  const stored = `${folder.uri('logcli.txt')}#${encodeURIComponent('filename /var/log/kafka/kafka.log host zk-2')}`;
+  const { rows } = await allLogs(await createWorkspace(folder).snapshot(), { filter: { logs: [stored] } });
+  assert.equal(rows.length, 4);
 });
 
 it('--at takes a line of a compressed file that several logs share', async () => {

@@ -61,10 +61,12 @@ export class Omissions {
     for (const note of aboutFiles) this.add(note);
     // What a file lacks comes first, because it explains other omissions.
     const rank = ([note]: [string, unknown]): number => Number(!aboutFiles.includes(note));
-    return [...this.#spansByNote].sort((a, b) => rank(a) - rank(b)).flatMap(([note, spans]) => {
-      const overlapping = [...spans.values()].filter((span) => span.from <= to && span.to >= from);
-      return overlapping.length === 0 ? [] : [{ note, span: enclosingSpan(overlapping) }];
-    });
+    return [...this.#spansByNote]
+      .sort((a, b) => rank(a) - rank(b))
+      .flatMap(([note, spans]) => {
+        const overlapping = [...spans.values()].filter((span) => span.from <= to && span.to >= from);
+        return overlapping.length === 0 ? [] : [{ note, span: enclosingSpan(overlapping) }];
+      });
   }
 }
 

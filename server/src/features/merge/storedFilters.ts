@@ -79,18 +79,40 @@ export const withConvertedLogs = (stored: readonly string[] = [], snapshot: Snap
     return converted === undefined ? uri : [uri, converted + uri.slice(fileOf(uri).length)];
   });
 
-/** Replaces the URI of a host in an export or a syslog by those of its programs, which used to be one log. */
+/** Adds what replaced a log in an export or a syslog: the programs of its host, or the log under its new name. */
 export const withSplitLogs = (stored: readonly string[], present: readonly string[]): string[] =>
-  stored.flatMap((uri) =>
-    present.includes(uri)
-      ? uri
-      : [
-          uri,
-          ...present.filter((other) =>
-            ['%2F', '%20'].some((gap) => uri.includes('#') && other.startsWith(uri + gap)),
-          ),
-        ],
+  stored.flatMap((uri) => {
+    if (present.includes(uri) || !uri.includes('#')) return uri;
+    const programs = present.filter((other) => ['%2F', '%20'].some((gap) => other.startsWith(uri + gap)));
+    return [uri, ...(programs.length > 0 ? programs : renamedLog(uri, present))];
+  });
+
+const wordsOf = (uri: string): Set<string> =>
+  new Set(
+    uri
+      .slice(fileOf(uri).length + 1)
+      .split(/%[\dA-F]{2}|-/)
+      .filter(Boolean),
   );
+
+/**
+ * Finds the log whose name differs least from a stored one, and only by added or only by dropped words. `zk-1/gc` is
+ * now named after its tag, and logcli's logs no longer after all their labels.
+ */
+function renamedLog(stored: string, present: readonly string[]): string[] {
+  const before = wordsOf(stored);
+  const candidates = present
+    .filter((uri) => uri.startsWith(`${fileOf(stored)}#`))
+    .map((uri) => ({ uri, words: [...wordsOf(uri)] }))
+    .map(({ uri, words }) => ({
+      uri,
+      size: words.length,
+      common: words.filter((word) => before.has(word)).length,
+    }))
+    .filter(({ size, common }) => common === Math.min(size, before.size));
+  const [best] = candidates.sort((a, b) => b.common - a.common || a.size - b.size);
+  return best ? [best.uri] : [];
+}
 
 /** Replaces the name of a kubelet's folder, after which its logs used to be named, by that of its pod. */
 export const withPodNames = (stored: readonly string[] = [], isKnown: (name: string) => boolean): string[] =>

@@ -14,6 +14,7 @@ import {
   mayBeOutOfOrder,
   sampleBytesFor,
   sampleDecoder,
+  storageOf,
   unknownJsonText,
   whyServersAreUnknown,
 } from '../../formats/exports.ts';
@@ -167,9 +168,10 @@ export async function orderedUri(
 ): Promise<string | undefined> {
   const head = fileHeadOf(file.headBytes);
   if (file.source.size > MAX_BYTES) return undefined;
-  const isShared = parts !== undefined || (dialect.catalogue && beginsAsJson(head.lines[0] ?? ''));
-  if (!isShared && !mayBeOutOfOrder(head, dialect)) return undefined;
-  const isUnordered = isOutOfOrder(head) || (isShared && (await isRestOutOfOrder(head, file.source)));
+  const storage = storageOf(head);
+  const needsSample = parts !== undefined || storage === 'index' || (storage === 'json' && dialect.catalogue);
+  if (!needsSample && !mayBeOutOfOrder(head, dialect)) return undefined;
+  const isUnordered = isOutOfOrder(head) || (needsSample && (await isRestOutOfOrder(head, file.source)));
   return isUnordered && !csvTableIn(head) ? uriOfLogIn(file, LINES) : undefined;
 }
 

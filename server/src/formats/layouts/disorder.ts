@@ -23,8 +23,10 @@ export interface Entry {
   readonly column?: number | undefined;
 }
 
-export const byTime = (a: Entry, b: Entry): number =>
-  a.time - b.time || a.nanos - b.nanos || a.sequence - b.sequence;
+export const byTime = (a: Entry, b: Entry): number => a.time - b.time || a.nanos - b.nanos;
+
+/** Compares two entries of one source. */
+export const byPlace = (a: Entry, b: Entry): number => byTime(a, b) || a.sequence - b.sequence;
 
 export const bySource = <Item extends Entry>(entries: readonly Item[]): Item[][] => [
   ...listsBy(entries, ({ source }) => source).values(),
@@ -62,8 +64,8 @@ export function runsBackwards(entries: readonly Entry[]): boolean {
 /** A clock may be set back once or twice. */
 const MIN_STEPS_BACK = 3;
 
-const exceeds = ({ back, forward }: Steps, ratio: number): boolean =>
-  back >= MIN_STEPS_BACK && back >= ratio * forward;
+const exceeds = ({ back, forward }: Steps, ratio: number, minSteps = MIN_STEPS_BACK): boolean =>
+  back >= minSteps && back >= ratio * forward;
 
 /** Some steps go forward all the same, because threads and servers disagree about the time. */
 const NEWEST_FIRST_RATIO = 4;
@@ -82,10 +84,13 @@ const STREAM_TOLERANCE_MS = 999;
 export const isUnsorted = (entries: readonly Entry[]): boolean =>
   bySource(entries)
     .map((own) => [timesOf(own)])
-    .some((times) => exceeds(countSteps(times, STREAM_TOLERANCE_MS), UNSORTED_RATIO) || isRandom(countSteps(times)));
+    .some(
+      (times) =>
+        exceeds(countSteps(times, STREAM_TOLERANCE_MS), UNSORTED_RATIO) || isRandom(countSteps(times)),
+    );
 
 /** In a random order, half of all steps go back, however short they are. */
-const isRandom = (steps: Steps): boolean => steps.back >= 10 && exceeds(steps, 2 / 3);
+const isRandom = (steps: Steps): boolean => exceeds(steps, 2 / 3, 10);
 
 /** Whether the times of most hosts go back, as from one shard of an index to the next. */
 export function restartsOnMostHosts(entries: readonly Entry[]): boolean {
@@ -108,7 +113,7 @@ export function orderOf(entries: readonly Entry[]): Order {
 
 /** Whether any entry comes before an earlier one of its source. */
 export const hasStepBack = (entries: readonly Entry[]): boolean =>
-  bySource(entries).some((own) => own.some((entry, at) => byTime(entry, own[at - 1] ?? entry) < 0));
+  bySource(entries).some((own) => own.some((entry, at) => byPlace(entry, own[at - 1] ?? entry) < 0));
 
 /** A logger writes its date and level within this many characters. */
 export const HEADER_LENGTH = 200;
@@ -125,10 +130,14 @@ export function loggedAt({ text, time }: Entry): number {
   return Math.abs(at - time) < MINUTE_MS ? at : NaN;
 }
 
-const SHUFFLED_RATIO = 1 / 8;
+const SHUFFLED_RATIO = 1 / 5;
+/** Threads that were paused write a few lines late. */
+const MIN_SHUFFLED_STEPS = 6;
 /** A thread takes its time before it gets to write, so a log's own lines are a little out of order. */
 const THREAD_TOLERANCE_MS = 10;
 
 /** Whether the times that a logger wrote show that the collector's are too coarse or too late to give the order. */
 export const isShuffled = (loggerTimes: readonly (readonly number[])[]): boolean =>
-  loggerTimes.some((times) => exceeds(countSteps([times], THREAD_TOLERANCE_MS), SHUFFLED_RATIO));
+  loggerTimes.some((times) =>
+    exceeds(countSteps([times], THREAD_TOLERANCE_MS), SHUFFLED_RATIO, MIN_SHUFFLED_STEPS),
+  );

@@ -26,7 +26,7 @@ export function learnCollector(
 ): LogCollector | undefined {
   const known = outerWrapperOf(lines);
   let collector =
-    isSourcePrefix(known) || known === labelCollector ? chainCollectors(plainLine, known) : plainLine;
+    known === labelCollector || isSourcePrefix(known) ? chainCollectors(plainLine, known) : plainLine;
   let texts = lines.map((line) => collector(line).text);
   for (let count = 0; count < MAX_COLLECTORS; count++) {
     const headers = firstMatching(spreadOut(texts), MAX_HEADERS, (line) => startOf(line) !== undefined);

@@ -26,7 +26,6 @@ import { inWrittenOrder, type Ordered } from './writtenOrder.ts';
 /** A header of a warning or error, any other header, a stack frame, or another line that continues a record. */
 type LineKind = 'warning' | 'record' | 'frame' | 'continuation';
 
-/** A line, with only the start of its text. */
 export interface LineEntry extends Entry {
   readonly kind: LineKind;
   /** Whether its time is a true one that a collector gave it. */
@@ -61,7 +60,7 @@ function decode(whole: string, line: number, unwrap: LogCollector): LineEntry {
   const { text, source, collectedAt } = message ? { ...message, collectedAt: message.time } : unwrap(whole);
   const time = collectedAt ?? (syslogTimeOn(whole) || firstTimeIn(whole));
   return {
-    text: text.slice(0, HEADER_LENGTH),
+    text,
     source,
     time,
     nanos: message?.nanos ?? (text === whole ? 0 : nanosIn(whole.slice(0, HEADER_LENGTH))),

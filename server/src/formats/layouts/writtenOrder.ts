@@ -1,5 +1,5 @@
 import { only } from '../../log/listsBy.ts';
-import { bySource, byTime, type Entry, HEADER_LENGTH, isShuffled, loggedAt } from './disorder.ts';
+import { byPlace, bySource, byTime, type Entry, HEADER_LENGTH, isShuffled, loggedAt } from './disorder.ts';
 import { LEVEL, STACK_TRACE } from './loggerTextStart.ts';
 
 // Most platforms store each line of a stack trace as an event, and sort events by time alone. So the lines of
@@ -43,8 +43,9 @@ export interface Ordered<Item extends Entry> {
  * sorted by the collector's time, unless one has none.
  */
 export function inWrittenOrder<Item extends Entry>(all: readonly Item[], sorts: boolean): Ordered<Item> {
-  const entries = sorts && all.every(({ time }) => !Number.isNaN(time)) ? all.toSorted(byTime) : all;
-  const given = bySource(entries).map((own) => byInstant(own.map(eventOf)));
+  const isSorted = sorts && all.every(({ time }) => !Number.isNaN(time));
+  const entries = isSorted ? all.toSorted(byTime) : all;
+  const given = bySource(entries).map((own) => byInstant((isSorted ? own.sort(byPlace) : own).map(eventOf)));
   const reversed = given.map((instants) => instants.map((events) => events.toReversed()));
   const oriented = disorderOf(reversed) < disorderOf(given) ? reversed : given;
   const isUnordered = oriented.some(hasStrays);
@@ -96,7 +97,7 @@ function byInstant<Item extends Event>(events: readonly Item[]): Item[][] {
   const instants: Item[][] = [];
   for (const [at, event] of events.entries()) {
     const before = events[at - 1]?.entry;
-    if (before?.time === event.entry.time && byTime(before, event.entry) === 0) instants.at(-1)?.push(event);
+    if (before?.time === event.entry.time && byPlace(before, event.entry) === 0) instants.at(-1)?.push(event);
     else instants.push([event]);
   }
   return instants;
