@@ -32,6 +32,9 @@ const digits = ({ micros }: Event): string => String(micros).padStart(3, '0');
 const precise = (event: Event): string => millis(event).replace('Z', `${digits(event)}Z`);
 const pathOf = ({ program }: Event): string => `/var/log/${program}/${program}.log`;
 
+const syslogLine = (event: Event): string =>
+  `${precise(event)} ${event.host} ${event.program}[7]: ${event.text.replaceAll('\t', '#011')}`;
+
 type Platform = (events: readonly Event[]) => string;
 
 const textLines =
@@ -42,11 +45,11 @@ const jsonLines = (write: (event: Event) => object): Platform =>
   textLines((event) => JSON.stringify(write(event)));
 
 /** Filebeat has only milliseconds, so the offset orders the lines of a stack trace. */
-const filebeatHit = (event: Event): object => ({
+const filebeatHit = (event: Event, path = pathOf(event)): object => ({
   _index: 'logs',
   _source: {
     '@timestamp': millis(event),
-    log: { offset: event.offset, file: { path: pathOf(event) } },
+    log: { offset: event.offset, file: { path } },
     message: event.text,
     host: { name: event.host },
   },
@@ -56,15 +59,15 @@ const attribute = (key: string, stringValue: string): object => ({ key, value: {
 
 /** Writes the answer of Elasticsearch to a search that matched `total` lines. */
 export const searchResult = (events: readonly Event[], total = events.length): string =>
-  JSON.stringify({ hits: { total: { value: total, relation: 'eq' }, hits: events.map(filebeatHit) } });
+  JSON.stringify({
+    hits: { total: { value: total, relation: 'eq' }, hits: events.map((event) => filebeatHit(event)) },
+  });
 
 /** The writers by file name. They keep the order of the events. */
 export const PLATFORMS = {
   'compose.log': textLines((event) => `${event.host}-1  | ${precise(event)} ${event.text}`),
   'pods.log': textLines((event) => `[pod/${event.host}/${event.program}] ${precise(event)} ${event.text}`),
-  syslog: textLines(
-    (event) => `${precise(event)} ${event.host} ${event.program}[7]: ${event.text.replaceAll('\t', '#011')}`,
-  ),
+  syslog: textLines(syslogLine),
   'logcli.txt': textLines(
     (event) =>
       `${precise(event)} {detected_level="${/WARN/.test(event.text) ? 'warn' : 'info'}", filename="${pathOf(event)}", host="${event.host}"}   ${event.text}`,
@@ -77,6 +80,9 @@ export const PLATFORMS = {
     __REALTIME_TIMESTAMP: `${event.at}${digits(event)}`,
   })),
   'filebeat-dump.json': jsonLines(filebeatHit),
+  'filebeat-syslog.json': jsonLines((event) =>
+    filebeatHit({ ...event, text: syslogLine(event) }, '/var/log/syslog'),
+  ),
   'rsyslog-dump.json': jsonLines((event) => ({
     _source: {
       '@timestamp': precise(event),

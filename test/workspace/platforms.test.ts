@@ -178,6 +178,7 @@ describe("a host's other lines", () => {
     'rsyslog-dump.json',
     'victorialogs.jsonl',
     'otlp.json',
+    'filebeat-syslog.json',
     'journal.json',
   ] as const)
     it(`show a kill in ${name}`, async () =>
@@ -186,7 +187,7 @@ describe("a host's other lines", () => {
         /was killed with SIGKILL.* systemd(?:\[7\])?: zookeeper\.service: Main process/,
       ));
 
-  for (const name of ['syslog', 'export.csv'] as const)
+  for (const name of ['syslog', 'export.csv', 'filebeat-syslog.json'] as const)
     it(`give a client the GC log under its own tag in ${name}`, async () => {
       const logs = [
         ...serversOf(serversWithSessions()),

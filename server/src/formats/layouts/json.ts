@@ -99,6 +99,38 @@ const GC_LINE = /^(?:\[\d[^\]]{1,40}\]\[|\d{4}-[\dT:.+-]{23}: \d)/;
 
 const isLogLine = (text: string): boolean => loggerTextStart(text) === 0 || GC_LINE.test(text);
 
+const SYSLOG_PATH = /(?:^|\/)(?:syslog|messages|daemon\.log)[\d.-]{0,12}$/;
+/** The start of a logger's line, or of a line of its stack trace. */
+const LOGGED_TEXT = /^(?:\[?\d{4}-\d\d-\d\d[T ]\d\d:|\t)/;
+
+/**
+ * Reads a message that is a line of a host's syslog. A program with a logger is a source of its own, as in that file.
+ * Undefined for any other message, and for the other lines of a file that is named.
+ */
+function lineOfSyslog(
+  { source: host, pod, container, file, program, service }: Fields<JsonValue>,
+  message: JsonValue,
+): UnwrappedLine | undefined {
+  const name = (file ?? service)?.text ?? HOST_LOG;
+  const mayBeSyslog = host && !(pod ?? container ?? program) && SYSLOG_PATH.test(name);
+  const parts = mayBeSyslog && !message.text.startsWith('{') ? readSyslogLine(message.text) : undefined;
+  if (!host || !parts) return undefined;
+  const { text, columnOf } = withLineBreaks(parts.text);
+  const isLogged = LOGGED_TEXT.test(text) || isLogLine(text) || STACK_TRACE.test(text);
+  if (!isLogged || isSystemProgram(parts.tag))
+    return (file ?? service)
+      ? undefined
+      : { text: message.text, columnOf: message.columnOf, source: sourceOfProgram(host.text, HOST_LOG) };
+  // A central syslog has the lines of other hosts.
+  const isOwn = [host.text, 'localhost'].some((own) => own.split('.')[0] === parts.host.split('.')[0]);
+  const start = message.text.length - parts.text.length;
+  return {
+    text,
+    columnOf: (index) => message.columnOf(start + columnOf(index)),
+    source: sourceOfProgram(isOwn ? host.text : parts.host, asRelativePath(parts.tag)),
+  };
+}
+
 /** The log line in the fields of a record; undefined if none of them is a message. */
 export function lineOfFields(
   values: readonly JsonValue[],
@@ -108,8 +140,10 @@ export function lineOfFields(
   const { message, level, time, className, thread, trace } = fields;
   if (!message) return undefined;
   const date = time && dateOf(time.text, Number(fields.nanos?.text ?? 0));
-  const { source, header, isFromSyslog } = writerOf(values, fields);
   const collectedAt = (date !== undefined && Date.parse(date)) || undefined;
+  const inSyslog = lineOfSyslog(fields, message);
+  if (inSyslog) return { ...inSyslog, stated: statedBySource(inSyslog.source), collectedAt };
+  const { source, header, isFromSyslog } = writerOf(values, fields);
   if (header !== undefined && date !== undefined && !readSyslogLine(message.text)) {
     const parts = [
       { text: date.replace(' ', 'T'), value: time },
