@@ -130,14 +130,13 @@ export function loggedAt({ text, time }: Entry): number {
   return Math.abs(at - time) < MINUTE_MS ? at : NaN;
 }
 
-const SHUFFLED_RATIO = 1 / 5;
-/** Threads that were paused write a few lines late. */
+/**
+ * A thread takes its time before it gets to write, so up to 7% of a real log's steps go back. After syslog-ng's
+ * workers, which date in whole seconds, it is a quarter.
+ */
+const SHUFFLED_RATIO = 1 / 6;
 const MIN_SHUFFLED_STEPS = 6;
-/** A thread takes its time before it gets to write, so a log's own lines are a little out of order. */
-const THREAD_TOLERANCE_MS = 10;
 
 /** Whether the times that a logger wrote show that the collector's are too coarse or too late to give the order. */
 export const isShuffled = (loggerTimes: readonly (readonly number[])[]): boolean =>
-  loggerTimes.some((times) =>
-    exceeds(countSteps([times], THREAD_TOLERANCE_MS), SHUFFLED_RATIO, MIN_SHUFFLED_STEPS),
-  );
+  loggerTimes.some((times) => exceeds(countSteps([times]), SHUFFLED_RATIO, MIN_SHUFFLED_STEPS));
