@@ -62,23 +62,30 @@ export type FieldName = keyof typeof FIELD_NAMES;
 /** Is added to the rank of a name that only the end of a nested one matches. */
 const NESTED = 100;
 
-/** Finds the fields that a name stands for, each with its rank. All records of a file have the same few names. */
-const ranksOf = cachedByText((path): ReadonlyMap<FieldName, number> => {
+interface Match {
+  readonly field: FieldName;
+  /** The lowest wins. */
+  readonly rank: number;
+}
+
+/** Finds the fields that a name stands for. All records of a file have the same few names. */
+const matchesOf = cachedByText((path): readonly Match[] => {
   const last = path.lastIndexOf('.');
   const ends = last < 0 ? [] : [path.slice(last + 1), path.slice(path.lastIndexOf('.', last - 1) + 1)];
-  const ranks = new Map<FieldName, number>();
-  for (const field of Object.keys(FIELD_NAMES) as FieldName[]) {
+  return (Object.keys(FIELD_NAMES) as FieldName[]).flatMap((field) => {
     const patterns: readonly RegExp[] = FIELD_NAMES[field];
     const whole = patterns.findIndex((pattern) => pattern.test(path));
+    if (whole >= 0) return { field, rank: whole };
     const nested = patterns.findIndex((pattern) => ends.some((end) => pattern.test(end)));
-    if (whole >= 0) ranks.set(field, whole);
-    else if (nested >= 0) ranks.set(field, NESTED + nested);
-  }
-  return ranks;
+    return nested < 0 ? [] : { field, rank: NESTED + nested };
+  });
 });
 
+const rankOf = (field: FieldName, name: string): number =>
+  matchesOf(name).find((match) => match.field === field)?.rank ?? Infinity;
+
 /** Whether a name, which may be nested, stands for a field. */
-export const isNameOf = (field: FieldName, name: string): boolean => ranksOf(name).has(field);
+export const isNameOf = (field: FieldName, name: string): boolean => rankOf(field, name) < Infinity;
 
 export type Fields<Value> = Partial<Record<FieldName, Value>>;
 
@@ -86,9 +93,9 @@ export type Fields<Value> = Partial<Record<FieldName, Value>>;
 export function fieldsIn<Value extends { readonly name: string }>(values: readonly Value[]): Fields<Value> {
   const fields: Fields<Value> = {};
   for (const value of values)
-    for (const [field, rank] of ranksOf(value.name)) {
+    for (const { field, rank } of matchesOf(value.name)) {
       const best = fields[field];
-      if (!best || rank < (ranksOf(best.name).get(field) ?? 0)) fields[field] = value;
+      if (!best || rank < rankOf(field, best.name)) fields[field] = value;
     }
   return fields;
 }

@@ -86,8 +86,8 @@ function readJson(line: string): SyslogLine | undefined {
   try {
     const json = JSON.parse(line) as Record<string, unknown>;
     // Elasticsearch wraps each record.
-    const record = Object.entries(json['_source'] ?? json);
-    return fromFields(record.flatMap(([name, value]: [string, unknown]) => textField(name, value)));
+    const record = (json['_source'] ?? json) as typeof json;
+    return fromFields(Object.keys(record).map((name) => textField(name, record[name])));
   } catch {
     return undefined;
   }
@@ -98,11 +98,11 @@ interface TextField {
   readonly text: string;
 }
 
-function textField(name: string, value: unknown): TextField | [] {
+function textField(name: string, value: unknown): TextField {
   // The journal writes a text with control characters as an array of bytes.
   if (Array.isArray(value) && typeof value[0] === 'number')
     return { name, text: Buffer.from(value).toString() };
-  return typeof value === 'string' ? { name, text: value } : [];
+  return { name, text: typeof value === 'string' ? value : '' };
 }
 
 function exportedField(line: string): TextField {

@@ -35,11 +35,15 @@ export interface LineEntry extends Entry {
 /** The start of a record from the index of a search engine, which keeps no order. */
 const FROM_INDEX = /^\{.{0,400}"(?:_source|_stream_id)" ?:/;
 
+/** journalctl prints in order, forwards or backwards. */
+const isFromJournalctl = (line = ''): boolean => line.includes('"__CURSOR"') && !FROM_INDEX.test(line);
+
 /** How the lines of a file are stored. */
 export type Storage = 'index' | 'json' | 'text';
 
 export function storageOf({ lines: [first = ''] }: FileHead): Storage {
   if (FROM_INDEX.test(first)) return 'index';
+  if (isFromJournalctl(first)) return 'text';
   const { source, pod } = fieldsIn((first.startsWith('{') && jsonValuesIn(first)) || []);
   return (source ?? pod) ? 'json' : 'text';
 }
@@ -93,9 +97,9 @@ export function sampleDecoder({ lines }: FileHead): ReturnType<typeof lineDecode
 /** How many bytes of a file are checked for their order. An index may misplace just a few lines. */
 const SAMPLE_BYTES: Record<Storage, number> = { index: 16 << 20, json: 512 << 10, text: 128 << 10 };
 
-/** 0 for a log without a collector's wrapping, whose first lines show its order. */
+/** 0 if the first lines show the order, as in a log without a collector's wrapping. */
 export const sampleBytesFor = (head: FileHead): number =>
-  outerWrapperOf(head.lines) ? SAMPLE_BYTES[storageOf(head)] : 0;
+  outerWrapperOf(head.lines) && !isFromJournalctl(head.lines[0]) ? SAMPLE_BYTES[storageOf(head)] : 0;
 
 /** Whether some entries of a file, by default its first ones, show that it is not in written order. */
 export function isOutOfOrder(head: FileHead, entries = head.lines.map(sampleDecoder(head))): boolean {
