@@ -92,6 +92,21 @@ export const PLATFORMS = {
       message: ` ${event.text}`,
     },
   })),
+  'rsyslog.json': jsonLines((event) => ({
+    '@timestamp': precise(event),
+    host: event.host,
+    tag: `${event.program}[7]:`,
+    message: ` ${event.text}`,
+  })),
+  'rsyslog-jsonmesg.json': jsonLines((event) => ({
+    msg: ` ${event.text}`,
+    rawmsg: `<30>${syslogLine(event)}`,
+    timereported: precise(event),
+    hostname: event.host,
+    syslogtag: `${event.program}[7]:`,
+    programname: event.program,
+    procid: '7',
+  })),
   'victorialogs.jsonl': jsonLines((event) => ({
     _time: precise(event),
     _msg: event.text,

@@ -6,6 +6,7 @@ import { allLogs } from '../../server/src/features/merge/allLogs.ts';
 import { convertJson, convertLines } from '../../server/src/files/archives/exportedLog.ts';
 import type { Correlation, IncidentsAnswer } from '../../server/src/protocol/index.ts';
 import { gcLogUntil, javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';
+import { ensemble, follows } from '../support/diagnosis.ts';
 import { convertedText, isExport } from '../support/exports.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type Event, eventsOf, PLATFORMS, searchResult } from '../support/platforms.ts';
@@ -176,6 +177,8 @@ describe("a host's other lines", () => {
   for (const name of [
     'export.csv',
     'rsyslog-dump.json',
+    'rsyslog.json',
+    'rsyslog-jsonmesg.json',
     'victorialogs.jsonl',
     'otlp.json',
     'filebeat-syslog.json',
@@ -204,6 +207,15 @@ describe("a host's other lines", () => {
         [['mq-1']],
       );
     });
+});
+
+it('an expiry counts once if two fields have its line', async () => {
+  const files = ensemble({
+    1: ['10:01:00 INFO QuorumPeer: LOOKING', follows('10:01:05')],
+    3: ['10:01:03 INFO ZooKeeperServer: Expiring session 0x100007a1b2c0001, timeout of 6000ms exceeded'],
+  });
+  const text = PLATFORMS['rsyslog-jsonmesg.json'](eventsOf(serversOf(files)));
+  assert.match(await run({ 'all.json': text }, 'incidents'), /Meanwhile, 1 client session expired/);
 });
 
 it('a filter that names a log of an unsorted dump selects its lines in the sorted copy', async () => {

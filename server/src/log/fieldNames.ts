@@ -47,8 +47,8 @@ const FIELD_NAMES = {
 
   container: [/^(?:(?:k8s|kube(?:rnetes)?)[_@])?container(?:[_.@]?name)?$/i],
   file: [/^(?:(?:log[_@])?file(?:[_.@]?(?:path|name))?|path|source)$/i],
-  /** The program in a syslog. */
-  program: [/^syslog_identifier$/i, /^(?:program(?:name)?|ident|syslogtag)$/i, /^_COMM$/],
+  /** The program in a syslog. rsyslog's `syslogtag` has the pid too. */
+  program: [/^syslog_identifier$/i, /^(?:program(?:name)?|ident)$/i, /^syslogtag$/i, /^_COMM$/],
   service: [
     /^(?:service(?:[_.@]?name)?|job|app(?:lication)?(?:_?name)?|sourcetype|@log|loggroup(?:name)?)$/i,
   ],

@@ -241,6 +241,8 @@ class PartTable {
   addToLast([name = '']: readonly string[], stamp: Stamp, line: number): boolean {
     const last = this.#columns.get(name)?.rows.at(-1);
     if (!last || stamp < last.stamp || stamp - last.stamp >= 1_000) return false;
+    // An export may have the message in two fields.
+    if (line === last.line + (last.toLast?.lines ?? 0)) return true;
     last.count++;
     last.toLast = { lines: line - last.line, ms: stamp - last.stamp };
     return true;

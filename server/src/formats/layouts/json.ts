@@ -24,7 +24,7 @@ const NUMBERED_LEVELS = ['FATAL', 'FATAL', 'FATAL', 'ERROR', 'WARN', 'INFO', 'IN
 const LOG_PATH = /\.(?:log|out)\b|\/var\/log\//;
 
 /** The program that stands for those of a host's system, such as systemd and cron. */
-const HOST_LOG = 'syslog';
+export const HOST_LOG = 'syslog';
 /** A tag as a syslog writes it: `systemd[1]:`. */
 const TAG = /^([^\s[:]{1,80})(?:\[(\d{1,10})\])?:?$/;
 

@@ -7,7 +7,7 @@ import { type LogCollector, SourcePrefix, type Stated } from '../../log/wrapping
 import { isLineOfCompose } from '../../zookeeper/docker/statements.ts';
 import type { IsOwn } from '../ownLinesOnly.ts';
 import { chainCollectors, hasContent, plainLine, statedBySource } from './collector.ts';
-import { lineOfFields } from './json.ts';
+import { HOST_LOG, lineOfFields } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 import { labelCollector } from './labels.ts';
 import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
@@ -164,7 +164,8 @@ export function wrapperOf(lines: readonly string[], outer = outerWrapperOf(lines
 /** Creates a predicate for the lines of one source, which some of `lines` are from. */
 export function sourceFilter(collector: LogCollector, source: string, lines: readonly string[]): IsOwn {
   // Most lines of other sources lack one of these words, which is cheaper to check than parsing them.
-  const words = source.match(/[\w.-]+/g) ?? [];
+  // The name of a host's own log is ours, and need not be in its lines.
+  const words = source.match(/[\w.-]+/g)?.filter((word) => word !== HOST_LOG) ?? [];
   const isOwn = (line: string): boolean =>
     words.every((word) => line.includes(word)) && collector(line).source === source;
   const outer = outerWrapperOf(lines);
