@@ -160,6 +160,14 @@ describe('archives in the terminal', () => {
     );
   });
 
+  it("prints the records of another program's compressed log", async () => {
+    const folder = new ArchiveFolder();
+    const lines = [1, 2, 3].map((second) => `2026-03-02 10:00:0${second},000 INFO shop: order taken\n`);
+    folder.write('shop.log.gz', gzipSync(lines.join('')));
+    const { out } = await run(folder, 'records', 'shop.log.gz', '--zone', 'UTC');
+    assert.equal(jsonLines(out).length, 3);
+  });
+
   it('leaves no files next to the archive or in the temporary folder', async () => {
     const folder = new ArchiveFolder();
     folder.write('zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 100_000)));

@@ -31,7 +31,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
   const zones = args.settings.zones.filter(({ pattern }) => !streams.includes(pattern));
   let count = 0;
   for (const path of new Set(streams)) count += await printAll(await openStream(path, args), print);
-  const opened = withNamedOtherPrograms(await openPaths(files, { ...args.settings, offsets, zones }));
+  const opened = withNamedOtherPrograms(await openPaths(files, { ...args.settings, offsets, zones }), files);
   const { unusable } = opened;
   for (const { uri, reason } of unusable) warn(t('{0}: {1}', displayPath(uri), reason));
   if (opened.logs.length + unusable.length === 0)
