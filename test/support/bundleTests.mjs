@@ -8,9 +8,10 @@ import { root } from './testFiles.mjs';
  * Bundles test files. Code that several of them import goes into shared chunks.
  * @param {string[]} files paths from the project root
  * @param {string} folder
+ * @param {import('esbuild').Plugin[]} [plugins]
  * @returns {Promise<Map<string, string>>} maps each bundle to its test file, in the order of `files`
  */
-export async function bundleTests(files, folder) {
+export async function bundleTests(files, folder, plugins = []) {
   const { metafile } = await esbuild.build({
     absWorkingDir: root,
     entryPoints: files,
@@ -31,7 +32,7 @@ export async function bundleTests(files, folder) {
     sourcesContent: false,
     metafile: true,
     logLevel: 'warning',
-    plugins: [keepSourcePaths],
+    plugins: [...plugins, keepSourcePaths],
   });
   const bundles = new Map(
     Object.entries(metafile.outputs).map(([output, { entryPoint }]) => [entryPoint, output]),
@@ -40,17 +41,17 @@ export async function bundleTests(files, folder) {
 }
 
 /** Makes `import.meta` refer to a test's source instead of its bundle, so that it finds its fixtures. */
+export const withSourcePaths = (text, file) =>
+  text
+    .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)))
+    .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href));
+
 const keepSourcePaths = {
   name: 'keep-source-paths',
   setup(build) {
     build.onLoad(
       { filter: /[\\/](?:test|scripts[\\/]cases)[\\/](?:.*\.ts|support[\\/]\w+\.mjs)$/ },
-      async ({ path: file }) => ({
-        loader: 'ts',
-        contents: (await readFile(file, 'utf8'))
-          .replaceAll('import.meta.dirname', JSON.stringify(path.dirname(file)))
-          .replaceAll('import.meta.url', JSON.stringify(pathToFileURL(file).href)),
-      }),
+      async ({ path: file }) => ({ loader: 'ts', contents: withSourcePaths(await readFile(file, 'utf8'), file) }),
     );
   },
 };

@@ -5,19 +5,13 @@ import { run } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { bundleTests } from './bundleTests.mjs';
 import { root } from './testFiles.mjs';
-import { groupByProcess } from './testProcesses.mjs';
+import { groupByProcess, TEST_ENVIRONMENT, V8_FLAGS } from './testProcesses.mjs';
 import { report } from './unitReport.mjs';
 
 /** Lower than the priority of the editor tests, and higher than that of a server's reading threads. */
 const BACKGROUND_PRIORITY = 5;
 /** The timeout after which a hanging test process is killed. */
 const PROCESS_LIMIT_MS = 30 * 60_000;
-/** The same on every machine, and not UTC, which would hide a dependence on the local time zone. */
-const TIME_ZONE = 'America/New_York';
-/** Less compiling and fewer GCs save a fifth of the CPU time of these short, allocation-heavy processes. */
-const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=64', '--max-semi-space-size=128'];
-/** Optimising only the hottest functions saves another tenth. Later versions of Node do not know this flag. */
-const NODE_20_FLAGS = process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [];
 
 /**
  * Bundles and runs tests that need no editor.
@@ -32,8 +26,8 @@ export async function runUnitTests(files, { listsTests = false, inBackground = f
   process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }));
   const processes = writeEntryPoints(await bundleTests(files, folder), folder, listsTests);
   if (inBackground) os.setPriority(BACKGROUND_PRIORITY);
-  process.env.TZ = TIME_ZONE;
-  process.execArgv.push(...V8_FLAGS, ...NODE_20_FLAGS);
+  Object.assign(process.env, TEST_ENVIRONMENT);
+  process.execArgv.push(...V8_FLAGS);
   keepCertificatesForNpm();
   const concurrency = os.availableParallelism();
   const events = run({ files: [...processes.keys()], concurrency, timeout: PROCESS_LIMIT_MS });

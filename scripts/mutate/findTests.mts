@@ -1,0 +1,74 @@
+import type { TestFile } from './bundle.mts';
+import type { Mutant } from './mutants.mts';
+import type { Runner } from './runner.mts';
+import type { Survey, Trace } from './testProcess.mts';
+
+/** Nearly every test reaches some code. A mutant is tried against this many, the nearest by imports. */
+const MAX_TESTS_PER_MUTANT = 150;
+/** A file whose setup takes longer is run as a whole, because each of its tests would repeat the setup. */
+const MAX_SETUP_MS = 50;
+const SURVEY_LIMIT_MS = 5 * 60_000;
+
+/** A test, or a whole test file, with the mutants to try against it. */
+export interface Test {
+  readonly file: TestFile;
+  readonly index: number | undefined;
+  readonly passes: number;
+  readonly ms: number;
+  readonly mutants: Mutant[];
+}
+
+/** The tests that load a mutated file, the quickest first, and the mutants that run at load. */
+export interface Coverage {
+  readonly tests: readonly Test[];
+  readonly reachedAtLoad: readonly Mutant[];
+}
+
+/** Runs each file that imports a mutated one without mutants, to learn which tests reach which mutants. */
+export async function findTests(
+  files: readonly TestFile[],
+  mutants: readonly Mutant[],
+  runner: Runner,
+): Promise<Coverage> {
+  const mutatedFiles = [...new Set(mutants.map(({ file }) => file))];
+  const importing = files.filter(({ distances }) => mutatedFiles.some((file) => distances.has(file)));
+  console.error(`Looking for the tests of ${mutants.length} mutants in ${importing.length} test files.`);
+  const reachedBy = new Map<Test, ReadonlySet<number>>();
+  const atLoad = new Set<number>();
+  for (const file of importing) {
+    const reply = await runner.ask({ bundleUrl: file.bundleUrl }, SURVEY_LIMIT_MS);
+    if ('error' in reply) console.error(`Left out ${file.name}, which fails without mutants: ${reply.error}`);
+    if (!('tests' in reply)) continue;
+    for (const id of reply.reachedAtLoad) atLoad.add(id);
+    for (const [index, { reached, passes, ms }] of partsOf(reply))
+      reachedBy.set({ file, index, passes, ms, mutants: [] }, new Set(reached));
+  }
+  const quickestFirst = [...reachedBy.keys()].sort((a, b) => a.ms - b.ms);
+  for (const mutant of mutants) {
+    const reaching = quickestFirst.filter((test) => reachedBy.get(test)!.has(mutant.id));
+    for (const test of nearestTo(mutant, reaching).slice(0, MAX_TESTS_PER_MUTANT)) test.mutants.push(mutant);
+  }
+  return {
+    tests: quickestFirst,
+    reachedAtLoad: mutants.filter(({ id }) => atLoad.has(id)),
+  };
+}
+
+/** Returns the tests that load the file of a mutant, those with the fewest imports between them first. */
+export function nearestTo(mutant: Mutant, tests: readonly Test[]): Test[] {
+  const distanceOf = ({ file }: Test): number => file.distances.get(mutant.file)!;
+  return tests.filter(({ file }) => file.distances.has(mutant.file)).sort((a, b) => distanceOf(a) - distanceOf(b));
+}
+
+/** Splits a file into the parts that run by themselves: each test, or else the whole file. */
+function partsOf({ setup, tests }: Survey): Map<number | undefined, Trace> {
+  const hasOwnWork = setup.reached.length > 0 || setup.ms > MAX_SETUP_MS;
+  if (hasOwnWork) return new Map([[undefined, sumOf([setup, ...tests])]]);
+  return new Map(tests.map((test, index) => [index, sumOf([setup, test])]));
+}
+
+const sumOf = (traces: readonly Trace[]): Trace => ({
+  reached: traces.flatMap(({ reached }) => reached),
+  passes: traces.reduce((sum, { passes }) => sum + passes, 0),
+  ms: traces.reduce((sum, { ms }) => sum + ms, 0),
+});
