@@ -233,6 +233,5 @@ function placeholder({ scope, logs }: Correlation, isLinedUp: boolean): string {
     : t('↑↓ previews, Enter opens, Escape cancels.');
   const count = otherLogsText(logs.length);
   // Only a scope that leaves logs out is worth naming.
-  const isWholeWorkspace = scope.reason === t('all logs in the workspace');
-  return `${keys} ${isWholeWorkspace ? count : t('{0}: {1}', count, scope.reason)}`;
+  return `${keys} ${scope.isComplete ? count : t('{0}: {1}', count, scope.reason)}`;
 }

@@ -28,11 +28,21 @@ export interface Surroundings {
   readonly dating?: { readonly plusMinusMs: number; readonly reason: string } | undefined;
   /** How far the window extends before and after the pivot. */
   readonly reach: { readonly before: number; readonly after: number };
+  readonly extent: Extent;
 }
 
-/** The texts for a nearest record that is the last or the first of its log. */
-export const lastEntryText = (): string => t('the last entry in this log');
-export const firstEntryText = (): string => t('the first entry in this log');
+/** A whole log, one file of a rotated log, or the lines that notes quote from a log. */
+export type Extent = 'log' | 'file' | 'quoted';
+
+function lastEntryText(extent: Extent): string {
+  if (extent === 'quoted') return t('the last quoted entry');
+  return extent === 'file' ? t('the last entry in this file') : t('the last entry in this log');
+}
+
+function firstEntryText(extent: Extent): string {
+  if (extent === 'quoted') return t('the first quoted entry');
+  return extent === 'file' ? t('the first entry in this file') : t('the first entry in this log');
+}
 
 /**
  * Describes where a log's nearest record is relative to the pivot. If the log was dated from other logs, the
@@ -60,6 +70,7 @@ function describeDistance({
   after,
   resolution,
   reach,
+  extent,
 }: Surroundings): LandingDescription {
   const nearestMs = Math.min(before ?? Infinity, after ?? Infinity);
   if (nearestMs < resolution) {
@@ -70,14 +81,14 @@ function describeDistance({
       const end = formatRelativeTo(pivot, shift(pivot, -before), zone);
       return { landing: 'ends-before', explanation: t('ends {0} earlier ({1})', formatSpan(before), end) };
     }
-    return { landing: 'before', explanation: t('{0} before, {1}', formatSpan(before), lastEntryText()) };
+    return { landing: 'before', explanation: t('{0} before, {1}', formatSpan(before), lastEntryText(extent)) };
   }
   if (before === undefined && after !== undefined) {
     if (after > reach.after) {
       const start = formatRelativeTo(pivot, shift(pivot, after), zone);
       return { landing: 'starts-after', explanation: t('starts {0} later ({1})', formatSpan(after), start) };
     }
-    return { landing: 'after', explanation: t('{0} after, {1}', formatSpan(after), firstEntryText()) };
+    return { landing: 'after', explanation: t('{0} after, {1}', formatSpan(after), firstEntryText(extent)) };
   }
   const past = before ?? Infinity;
   const future = after ?? Infinity;

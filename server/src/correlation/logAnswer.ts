@@ -53,12 +53,13 @@ export function toLogHits({ log, clock, node, program, writerName }: DatedLog, r
 /** Describes the records around the pivot. `damage` is appended to the explanation. */
 export function describeAnswer(
   { log, clock }: DatedLog,
-  { pivot, window, zone }: CorrelationQuery,
+  { pivot, window, zone, rotatedUris }: CorrelationQuery,
   around: { readonly stamp: Stamp },
   records: Neighbourhood,
   damage: readonly string[] = [],
 ): LogAnswer {
   const { plusMinusMs, reason } = clock.zone;
+  const unquotedExtent = rotatedUris?.has(log.uri) ? 'file' : 'log';
   const surroundings: Surroundings = {
     pivot,
     zone,
@@ -66,6 +67,7 @@ export function describeAnswer(
     after: elapsedMs(clock, around.stamp, records.after, 1),
     resolution: log.dialect.resolution,
     reach: { before: pivot - window.from, after: window.to - pivot },
+    extent: log.quoted ? 'quoted' : unquotedExtent,
     dating: plusMinusMs === undefined ? undefined : { plusMinusMs, reason },
   };
   const { landing, explanation, remark } = withPauseRemark(

@@ -56,7 +56,7 @@ export function withoutOtherEnsembles(
     ...answer,
     scope: scope.isOneEnsemble
       ? scope
-      : { ...scope, reason: t('{0}, {1}', scope.reason, note), isOneEnsemble: true },
+      : { name: scope.name, reason: t('{0}, {1}', scope.reason, note), isOneEnsemble: true },
     logs: logs.filter(({ uri }) => isOwn(uri)),
     ...(gc && { gc: gc.filter((verdict) => verdict.logs.every(isOwn)) }),
     ...(overlappingPauses && { overlappingPauses: overlappingPauses.filter(({ uri }) => isOwn(uri)) }),

@@ -16,6 +16,8 @@ export interface CorrelationQuery {
   readonly kinds: boolean;
   /** Whether a large log without an index may answer at once, by reading only a part of the file. */
   readonly provisional: boolean;
+  /** The URIs of the logs that are one of several rotated files. */
+  readonly rotatedUris?: ReadonlySet<string>;
   /** The quorum ports. If raw tcpmon data has too many sockets to read, only those on these ports are. */
   readonly ports?: readonly number[];
 }

@@ -12,7 +12,6 @@ import {
   type RotatedLog,
   rotatedLogs,
 } from '../workspace/rotation/rotationParts.ts';
-import { firstEntryText, lastEntryText } from './landing.ts';
 import type { SkippedArchives } from './query.ts';
 
 /**
@@ -30,14 +29,7 @@ export async function withRotationParts(
     const covering = log.parts.flatMap((_, index) => (covers(log.parts, index, pivot) ? [index] : []));
     log.parts.forEach(({ datedLog }, index) => positions.set(datedLog.log.uri, { log, index, covering }));
   }
-  const quoted = new Set(logs.flatMap(({ log }) => (log.quoted ? [log.uri] : [])));
   return mapConcurrently(answers, 1, (answer) => {
-    if (quoted.has(answer.uri))
-      return merged(answer, {
-        explanation: answer.explanation
-          .replace(lastEntryText(), t('the last quoted entry'))
-          .replace(firstEntryText(), t('the first quoted entry')),
-      });
     const position = positions.get(answer.uri);
     if (!position || answer.landing === 'unreadable' || answer.landing === 'no-time') return answer;
     const { log, index } = position;
@@ -49,10 +41,7 @@ export async function withRotationParts(
     };
     const otherPartNote = skippedArchives.has(answer.uri) ? '' : describeOtherPart(position, pivot);
     if (otherPartNote === '') return merged(answer, { set });
-    const explanation = answer.explanation
-      .replace(lastEntryText(), t('the last entry in this file'))
-      .replace(firstEntryText(), t('the first entry in this file'));
-    return merged(answer, { explanation: [explanation, otherPartNote].join(t('; ')), set });
+    return merged(answer, { explanation: [answer.explanation, otherPartNote].join(t('; ')), set });
   });
 }
 

@@ -117,6 +117,8 @@ export interface ServerPause extends Interval {
   readonly how: string;
   /** The name of a GC pause: `Full GC (Ergonomics)`. */
   readonly title?: string;
+  /** The thread that a ZGC allocation stall blocked. */
+  readonly stalledThread?: string;
   /** The line that reports it; absent if it is inferred from silence. */
   readonly location?: LineLocation;
 }

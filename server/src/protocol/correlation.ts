@@ -58,8 +58,8 @@ export interface Correlation {
   /** The record that the line belongs to. A stack trace belongs to its first line. */
   pivot: PivotHit;
   window: CorrelationWindow;
-  /** Which logs were queried, and why. */
-  scope: { name: 'open' | 'workspace' | 'paths'; reason: string; isOneEnsemble?: true };
+  /** Which logs were queried, and why. With `isComplete`, they are the whole workspace, as was asked for. */
+  scope: { name: 'open' | 'workspace' | 'paths'; reason: string; isComplete?: true; isOneEnsemble?: true };
   /**
    * Every other log in scope, nearest first. The other end and the logs of {@link overlappingPauses} come before all others.
    */

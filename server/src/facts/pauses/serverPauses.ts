@@ -162,7 +162,7 @@ export async function gcPausesOf(
             to: clock.toInstant(stamp(Math.max(unreadUntil, timeIndex.range.min))),
           },
         );
-      for (const { start, end, title, line } of pauses.filter(matters))
+      for (const { start, end, title, thread, line } of pauses.filter(matters))
         gcPauses.push({
           server,
           from: clock.toInstant(start),
@@ -170,6 +170,7 @@ export async function gcPausesOf(
           cause: 'gc',
           how: t('reported in its GC log'),
           title,
+          ...(thread !== undefined && { stalledThread: thread }),
           location: { uri: log.uri, line },
         });
     } catch (error) {

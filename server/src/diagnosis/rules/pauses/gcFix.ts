@@ -22,9 +22,7 @@ const MIN_MB_PER_S = 20;
 /** ZGC is ready for production from this JDK on. */
 const ZGC_JDK = 15;
 
-/** The thread that a ZGC allocation stall blocked. */
-export const stalledThread = ({ title = '' }: ServerPause): string | undefined =>
-  /^Allocation Stall \(“(.+)”\)$/.exec(title)?.[1];
+
 
 /**
  * Chooses the advice for a GC pause by what made it long: a full heap, a lack of CPU, an explicit GC, or a
@@ -42,7 +40,7 @@ export async function gcFix(pause: ServerPause, cluster: Cluster): Promise<Advic
       ? await explainHeap(server, pause.from, capacityMb, cluster)
       : {};
   return (deployment) => {
-    if (stalledThread(pause) !== undefined)
+    if (pause.stalledThread !== undefined)
       return [
         t(
           'Give {0} a larger heap ({1}) or more GC threads (-XX:ConcGCThreads), so that ZGC keeps up.',

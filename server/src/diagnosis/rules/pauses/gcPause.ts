@@ -9,7 +9,7 @@ import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import { longestPause, pauseName, upperBoundOfPauses } from '../../pauseTexts.ts';
 import type { Finding, Rule } from '../../rule.ts';
-import { gcFix, stalledThread, cpuStarvationSentence } from './gcFix.ts';
+import { gcFix, cpuStarvationSentence } from './gcFix.ts';
 import { findOngoingGc } from './unfinishedGc.ts';
 
 /** For how long after the first pause an outage is searched for a longer one, in ms. */
@@ -62,7 +62,7 @@ export async function describeGcPause(
   cluster: Cluster,
 ): Promise<Finding> {
   const name = pauseName(pause);
-  const thread = stalledThread(pause);
+  const thread = pause.stalledThread;
   const verbPhrase =
     thread === undefined
       ? t('paused for {0} ({1})', longestPause([{ pause }]), name)
