@@ -1,3 +1,0 @@
-export function accuracyOf(
-  folders: readonly string[],
-): Promise<{ code: 0 | 1 | 2; out: string; err: string }>;
