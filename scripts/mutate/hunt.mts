@@ -1,98 +1,76 @@
+// Finds the mutants that a test catches. Most pass most tests, so many are switched on at once, and the group is
+// split if the test fails. A mutant is caught only if the test fails with it alone, and passes without it.
 import { type Coverage, nearestTo, type Test } from './findTests.mts';
 import type { Mutant } from './mutants.mts';
-import type { Runner } from './runner.mts';
+import { type Runner, shareAmong } from './runner.mts';
 import type { Reply } from './testProcess.mts';
 
-/** A test times out after this long, plus `TIMEOUT_FACTOR` times its usual time. Loops end much earlier. */
-const TIMEOUT_MS = 20_000;
-const TIMEOUT_FACTOR = 20;
-/** A mutant that runs at load is tried against this many tests of its file, in a process of its own. */
+/** A test times out after this much of its own time, plus `TIMEOUT_FACTOR` times what it usually takes. */
+const TIMEOUT_MS = 4_000;
+const TIMEOUT_FACTOR = 10;
+/** A process that cannot even notice its timeout is killed after this many times as long. */
+const KILL_FACTOR = 10;
+/** A test that takes this much longer alone shares work with others of its file. It is tried last. */
+const MAX_EXTRA_MS = 150;
+/** A mutant that runs at load is tried against this many tests, in a process of its own. */
 const MAX_TESTS_AT_LOAD = 30;
 
-/**
- * Finds the mutants that a test catches. Most pass most tests, so many are switched on at once, and the group
- * is split if the test fails. A mutant is caught only if the test fails with it alone, and passes without it.
- */
-export class Hunt {
-  /** The test that caught each mutant. */
-  readonly caught = new Map<Mutant, Test>();
-  readonly #runner: Runner;
-  /** Tests that fail without mutants when they run alone. */
-  readonly #unusable = new Set<Test>();
+/** Returns the test that caught each mutant. */
+export async function hunt(
+  { tests, reachedAtLoad }: Coverage,
+  runners: readonly Runner[],
+  onProgress: (share: number, caught: number) => void,
+): Promise<Map<Mutant, Test>> {
+  const caught = new Map<Mutant, Test>();
+  const queue = tests.filter(({ mutants }) => mutants.length > 0);
+  const firstCount = queue.length;
+  await shareAmong(runners, queue, async (test, runner, index) => {
+    onProgress(index / queue.length, caught.size);
+    if (test.mutants.every((mutant) => caught.has(mutant))) return;
+    const alone = await ask(runner, test, []);
+    if (!('ms' in alone)) return;
+    const measured = { ...test, ms: Math.max(test.ms, alone.ms), passes: Math.max(test.passes, alone.passes) };
+    const isPostponed = index < firstCount && alone.ms > test.ms + MAX_EXTRA_MS;
+    if (isPostponed) queue.push(measured);
+    else for (const mutant of await failingMutants(runner, measured, caught)) caught.set(mutant, measured);
+  });
+  await shareAmong(runners, reachedAtLoad, async (mutant, runner) => {
+    const test = caught.get(mutant) ?? (await catcherAtLoad(runner, mutant, tests, caught));
+    if (test) caught.set(mutant, test);
+  });
+  return caught;
+}
 
-  constructor(runner: Runner) {
-    this.#runner = runner;
-  }
-
-  async run({ tests, reachedAtLoad }: Coverage, onProgress: (share: number) => void): Promise<void> {
-    const steps = tests.length + reachedAtLoad.length;
-    let done = 0;
-    for (const test of tests) {
-      await this.#tryAll(test);
-      onProgress(++done / steps);
-    }
-    for (const mutant of reachedAtLoad) {
-      if (!this.caught.has(mutant)) await this.#tryAtLoad(mutant, tests);
-      onProgress(++done / steps);
-    }
-  }
-
-  async #tryAll(test: Test): Promise<void> {
-    const waiting = new Set(test.mutants.filter((mutant) => !this.caught.has(mutant)));
-    while (waiting.size > 0 && !this.#unusable.has(test)) await this.#tryGroup(test, apart(waiting), waiting);
-  }
-
-  /** Removes at least one mutant from `waiting`. One that another kept from running stays there. */
-  async #tryGroup(test: Test, group: readonly Mutant[], waiting: Set<Mutant>): Promise<void> {
-    if (this.#unusable.has(test)) return;
-    const reply = await this.#ask(test, group);
-    if ('reached' in reply) {
+/** Finds those of the mutants of a test that fail it, and that no other test has caught. */
+async function failingMutants(runner: Runner, test: Test, caught: ReadonlyMap<Mutant, Test>): Promise<Mutant[]> {
+  const waiting = new Set(test.mutants.filter((mutant) => !caught.has(mutant)));
+  const failing: Mutant[] = [];
+  /** Returns whether a group passes. A mutant that another kept from running goes on waiting. */
+  const tryGroup = async (all: readonly Mutant[], isLikelyToFail = false): Promise<boolean> => {
+    for (const mutant of all) if (caught.has(mutant)) waiting.delete(mutant);
+    const group = all.filter((mutant) => waiting.has(mutant));
+    if (group.length === 0) return false;
+    const reply = isLikelyToFail && group.length > 1 ? undefined : await ask(runner, test, group);
+    if (reply && 'reached' in reply) {
       const reached = group.filter(({ id }) => reply.reached.includes(id));
       for (const mutant of reached.length > 0 ? reached : group) waiting.delete(mutant);
-    } else if (group.length > 1) {
-      // Neighbours often fail only together, such as two guards against the same input.
-      for (const side of [0, 1]) {
-        const half = group.filter((_, index) => index % 2 === side);
-        await this.#tryGroup(test, half, waiting);
-      }
-    } else if (await this.#passesWithoutMutants(test)) {
-      this.caught.set(group[0]!, test);
+      return true;
+    }
+    if (group.length === 1) {
       waiting.delete(group[0]!);
+      failing.push(group[0]!);
     } else {
-      // The test needs an earlier one, or a mutant has spoilt a cache. The mutant waits for other tests.
-      await this.#runner.stop();
-      waiting.delete(group[0]!);
-      if (!(await this.#passesWithoutMutants(test))) this.#unusable.add(test);
+      // Neighbours often fail only together, such as two guards against the same input.
+      const hasPassed = await tryGroup(group.filter((_, index) => index % 2 === 0));
+      await tryGroup(group.filter((_, index) => index % 2 === 1), hasPassed && reply !== undefined);
     }
-  }
-
-  /** Tries the tests that caught the nearest mutants, and then the nearest by imports. */
-  async #tryAtLoad(mutant: Mutant, tests: readonly Test[]): Promise<void> {
-    const catchers = [...this.caught]
-      .filter(([{ file }]) => file === mutant.file)
-      .sort(([a], [b]) => Math.abs(a.line - mutant.line) - Math.abs(b.line - mutant.line))
-      .map(([, test]) => test);
-    const candidates = new Set([...catchers, ...nearestTo(mutant, tests)]);
-    await this.#runner.stop();
-    for (const test of [...candidates].slice(0, MAX_TESTS_AT_LOAD)) {
-      if ('reached' in (await this.#ask(test, [mutant]))) continue;
-      if (!catchers.includes(test)) {
-        await this.#runner.stop();
-        if (!(await this.#passesWithoutMutants(test))) return;
-      }
-      this.caught.set(mutant, test);
-      return;
-    }
-  }
-
-  async #passesWithoutMutants(test: Test): Promise<boolean> {
-    return 'reached' in (await this.#ask(test, []));
-  }
-
-  #ask({ file, index, passes, ms }: Test, group: readonly Mutant[]): Promise<Reply> {
-    const trial = { test: index, mutants: group.map(({ id }) => id), usualPasses: passes };
-    return this.#runner.ask({ bundleUrl: file.bundleUrl, trial }, TIMEOUT_MS + TIMEOUT_FACTOR * ms);
-  }
+    return false;
+  };
+  while (waiting.size > 0) await tryGroup(apart(waiting));
+  if (failing.length === 0 || (await passes(runner, test, []))) return failing;
+  // A mutant has spoilt a cache, and so failed the test for all after it.
+  await runner.stop();
+  return [];
 }
 
 /** Chooses mutants that can be on together, because none replaces the code of another. */
@@ -104,4 +82,37 @@ function apart(mutants: Iterable<Mutant>): Mutant[] {
     if (!chosen.some(overlaps)) chosen.push(mutant);
   }
   return chosen;
+}
+
+/** Tries the tests that caught the nearest mutants, and then the nearest by imports. */
+async function catcherAtLoad(
+  runner: Runner,
+  mutant: Mutant,
+  tests: readonly Test[],
+  caught: ReadonlyMap<Mutant, Test>,
+): Promise<Test | undefined> {
+  const catchers = [...caught]
+    .filter(([{ file }]) => file === mutant.file)
+    .sort(([a], [b]) => Math.abs(a.line - mutant.line) - Math.abs(b.line - mutant.line))
+    .map(([, test]) => test);
+  const reachingFile = nearestTo(mutant, tests).filter(({ mutants }) => mutants.some(({ file }) => file === mutant.file));
+  const candidates = new Set([...catchers, ...reachingFile, ...nearestTo(mutant, tests)]);
+  await runner.stop();
+  for (const test of [...candidates].slice(0, MAX_TESTS_AT_LOAD)) {
+    if (await passes(runner, test, [mutant])) continue;
+    if (catchers.includes(test)) return test;
+    await runner.stop();
+    return (await passes(runner, test, [])) ? test : undefined;
+  }
+  return undefined;
+}
+
+const passes = async (runner: Runner, test: Test, group: readonly Mutant[]): Promise<boolean> =>
+  'reached' in (await ask(runner, test, group));
+
+function ask(runner: Runner, test: Test, group: readonly Mutant[]): Promise<Reply> {
+  const limitMs = TIMEOUT_MS + TIMEOUT_FACTOR * test.ms;
+  const usualPasses = group.length > 0 ? test.passes : Number.MAX_SAFE_INTEGER;
+  const trial = { path: test.path, mutants: group.map(({ id }) => id), usualPasses, limitMs };
+  return runner.ask({ bundleUrl: test.file.bundleUrl, trial }, KILL_FACTOR * limitMs);
 }

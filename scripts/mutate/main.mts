@@ -1,6 +1,6 @@
 // `npm run mutate`: see test/README.md.
 import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { filesUnder } from '../../test/support/filesUnder.mjs';
@@ -8,15 +8,16 @@ import { root, unitTestFiles } from '../../test/support/testFiles.mjs';
 import { needsOwnProcess } from '../../test/support/testProcesses.mjs';
 import { bundleWithMutants } from './bundle.mts';
 import { findTests } from './findTests.mts';
-import { Hunt } from './hunt.mts';
+import { hunt } from './hunt.mts';
 import { type Mutant, mutate } from './mutants.mts';
 import { Runner } from './runner.mts';
 
-const USAGE = `Usage: npm run mutate -- FILE… [--tests PART]
+const USAGE = `Usage: npm run mutate -- FILE… [OPTION…]
 
 Changes the source in many small ways, in memory, and lists the changes that no quick test notices.
   FILE          A TypeScript file, or a folder of them
-  --tests PART  Use only the test files with PART in their path, which is faster. Can be repeated`;
+  --tests PART  Use only the test files with PART in their path, which is faster. Can be repeated
+  --jobs N      Run N tests at a time. The default is one for each core`;
 const MAX_QUOTE_LENGTH = 70;
 
 function sourcesAt(typed: string): string[] {
@@ -38,18 +39,22 @@ function report(mutants: readonly Mutant[], isCaught: (mutant: Mutant) => boolea
   };
   const survivors = mutants
     .filter((mutant) => !isCaught(mutant))
-    .map(({ file, line, original, replacement }) => `${file}:${line}  ${quote(original)}  →  ${quote(replacement)}`);
+    .map(
+      ({ file, line, original, replacement }) =>
+        `${file}:${line}  ${quote(original)}  →  ${quote(replacement)}`,
+    );
   const files = [...new Set(mutants.map(({ file }) => file))];
   const scores = files.map((name) => `${name}: ${score(mutants.filter(({ file }) => file === name))}`);
   return [...survivors, '', ...(files.length > 1 ? scores : []), score(mutants)].join('\n');
 }
 
 /** Returns a function that prints the progress at each tenth. */
-function progressPrinter(hunt: Hunt): (share: number) => void {
+function progressPrinter(): (share: number, caught: number) => void {
   let printed = 0;
-  return (share) => {
+  return (share, caught) => {
     const percent = Math.floor(share * 10) * 10;
-    if (percent > printed) console.error(`${percent}% done: ${hunt.caught.size} caught so far.`);
+    if (percent <= printed) return;
+    console.error(`${percent}% of the tests done: ${caught} caught so far.`);
     printed = percent;
   };
 }
@@ -57,10 +62,10 @@ function progressPrinter(hunt: Hunt): (share: number) => void {
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { tests: { type: 'string', multiple: true, default: [''] }, help: { type: 'boolean' } },
+    options: { tests: { type: 'string', multiple: true, default: [''] }, jobs: { type: 'string', default: String(availableParallelism()) }, help: { type: 'boolean' } },
   });
   if (values.help) return console.log(USAGE);
-  if (positionals.length === 0) throw new Error(USAGE);
+  if (positionals.length === 0 || !/^[1-9]\d*$/.test(values.jobs)) throw new Error(USAGE);
   const { mutants, texts } = await mutate(root, [...new Set(positionals.flatMap(sourcesAt))]);
   const isChosen = (file: string): boolean => values.tests.some((part) => file.includes(part));
   const tests = unitTestFiles().fast.filter((file) => isChosen(file) && !needsOwnProcess(file));
@@ -71,14 +76,13 @@ async function main(): Promise<void> {
   const temporary = mkdtempSync(join(tmpdir(), 'log-lens-mutate-'));
   process.once('SIGINT', () => process.exit(130));
   process.once('exit', () => {
-    for (const folder of [bundles, temporary]) rmSync(folder, { recursive: true, force: true });
+    for (const folder of [bundles, temporary]) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   });
   const { script, files } = await bundleWithMutants(tests, texts, bundles);
-  const runner = new Runner(script, temporary);
-  const hunt = new Hunt(runner);
-  await hunt.run(await findTests(files, mutants, runner), progressPrinter(hunt));
-  await runner.stop();
-  console.log(report(mutants, (mutant) => hunt.caught.has(mutant)));
+  const runners = Array.from({ length: Number(values.jobs) }, (_, job) => new Runner(script, join(temporary, String(job))));
+  const caught = await hunt(await findTests(files, mutants, runners), runners, progressPrinter());
+  await Promise.all(runners.map((runner) => runner.stop()));
+  console.log(report(mutants, (mutant) => caught.has(mutant)));
 }
 
 await main().catch((error: unknown) => {

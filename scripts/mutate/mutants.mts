@@ -36,7 +36,15 @@ export async function mutate(root: string, files: readonly string[]): Promise<Mu
     const start = offsetOf(source, location.start);
     const end = offsetOf(source, location.end);
     const original = source.slice(start, end);
-    return { id: Number(id), file: fileName, line: location.start.line + 1, start, end, original, replacement };
+    return {
+      id: Number(id),
+      file: fileName,
+      line: location.start.line + 1,
+      start,
+      end,
+      original,
+      replacement,
+    };
   });
   return { mutants, texts: new Map(result.files.map(({ name, content }) => [name, withSwitches(content)])) };
 }

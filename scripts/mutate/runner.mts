@@ -53,3 +53,19 @@ export class Runner {
     });
   }
 }
+
+/** Gives each item to the next free runner. The list may grow meanwhile. */
+export async function shareAmong<Item>(
+  runners: readonly Runner[],
+  items: readonly Item[],
+  handle: (item: Item, runner: Runner, index: number) => Promise<void>,
+): Promise<void> {
+  let next = 0;
+  const work = async (runner: Runner): Promise<void> => {
+    while (next < items.length) {
+      const index = next++;
+      await handle(items[index]!, runner, index);
+    }
+  };
+  await Promise.all(runners.map(work));
+}

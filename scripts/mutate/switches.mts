@@ -1,6 +1,6 @@
 /** A run may pass this many times more switches than it does without mutants. After that, it is in a loop. */
-const MAX_GROWTH = 100;
-const MIN_LIMIT = 100_000;
+const MAX_GROWTH = 50;
+const MIN_LIMIT = 10_000;
 
 /** Switches mutants on in a test process, and records which of them a test reaches. */
 export class Switches {

@@ -17,8 +17,11 @@ interface Suite {
   readonly hooks: Record<'before' | 'after' | 'beforeEach' | 'afterEach', Body[]>;
 }
 
-/** Runs a test, or leaves it out. Tests are numbered in the order of their file. */
-export type Visit = (index: number, run: () => Promise<void>) => Promise<void>;
+/** The position of a test in its file and in each of its suites. The empty path stands for the whole file. */
+export type TestPath = readonly number[];
+
+/** Is called to run each test. */
+type Visit = (path: TestPath, run: () => Promise<void>) => Promise<void>;
 
 const emptySuite = (): Suite => ({
   children: [],
@@ -47,26 +50,26 @@ export const after = (hook: Body): unknown => current.hooks.after.push(hook);
 export const beforeEach = (hook: Body): unknown => current.hooks.beforeEach.push(hook);
 export const afterEach = (hook: Body): unknown => current.hooks.afterEach.push(hook);
 
-/** Runs the body of a test file, and offers each of its tests to `visit`. Throws at the first failure. */
-export async function runFile(file: Body, visit: Visit): Promise<void> {
-  let count = 0;
-  const runSuite = async (body: Body, parents: readonly Suite[]): Promise<void> => {
+/** Runs the body of a test file, and the tests at a path. Throws at the first failure. */
+export async function runFile(file: Body, only: TestPath, visit: Visit = (_, run) => run()): Promise<void> {
+  const runSuite = async (body: Body, parents: readonly Suite[], path: TestPath): Promise<void> => {
     const suite = emptySuite();
     const suites = [...parents, suite];
     current = suite;
     try {
       await body({});
       await runAll(suite.hooks.before);
-      for (const child of suite.children) {
-        if ('suite' in child) await runSuite(child.suite.body, suites);
-        else await visit(count++, () => runTest(child, suites));
+      for (const [index, child] of suite.children.entries()) {
+        if ((only[path.length] ?? index) !== index) continue;
+        if ('suite' in child) await runSuite(child.suite.body, suites, [...path, index]);
+        else await visit([...path, index], () => runTest(child, suites));
       }
     } finally {
       await runAll(suite.hooks.after);
     }
   };
   try {
-    await runSuite(file, []);
+    await runSuite(file, [], []);
   } finally {
     mock.reset();
   }

@@ -1,8 +1,8 @@
 // The process that runs tests for `npm run mutate`. It stays alive, so that the code is compiled once.
 import { Switches } from './switches.mts';
-import { runFile } from './testApi.mts';
+import { runFile, type TestPath } from './testApi.mts';
 
-/** What a test, or the setup of its file, does without mutants. */
+/** What a test, or the setup of its file, did. `passes` counts the switches that it passed. */
 export interface Trace {
   readonly reached: readonly number[];
   readonly passes: number;
@@ -12,16 +12,17 @@ export interface Trace {
 /** What the tests of a file do without mutants. */
 export interface Survey {
   readonly setup: Trace;
-  readonly tests: readonly Trace[];
+  readonly tests: readonly (Trace & { readonly path: TestPath })[];
   readonly reachedAtLoad: readonly number[];
 }
 
 /** A run of tests with some mutants switched on. */
 export interface Trial {
-  /** The index of the only test to run. */
-  readonly test: number | undefined;
+  readonly path: TestPath;
   readonly mutants: readonly number[];
   readonly usualPasses: number;
+  /** The process ends if the trial takes more of its own time. */
+  readonly limitMs: number;
 }
 
 /** Asks for a trial of a bundled test file, or else for its survey. */
@@ -30,8 +31,8 @@ export interface Request {
   readonly trial?: Trial;
 }
 
-/** The answer to a request. A trial that passes lists the mutants that it reached. */
-export type Reply = { readonly error: string } | { readonly reached: readonly number[] } | Survey;
+/** The answer to a request: a failure, the trace of a trial that passed, or a survey. */
+export type Reply = { readonly error: string } | Trace | Survey;
 
 const switches = new Switches();
 Object.assign(globalThis, { __switches: switches });
@@ -41,27 +42,28 @@ async function load(bundleUrl: string): Promise<() => unknown> {
   return module.default;
 }
 
-function cpuMs(): number {
+/** The time spent computing or waiting, without that in which other programs had the CPU. */
+function ownMs(): number {
   const { user, system } = process.cpuUsage();
-  return (user + system) / 1000;
+  return (user + system) / 1000 + performance.eventLoopUtilization().idle;
 }
 
 async function survey(bundleUrl: string): Promise<Survey> {
   switches.start([]);
   const file = await load(bundleUrl);
   const setups: Trace[] = [];
-  const tests: Trace[] = [];
-  let startedAt = cpuMs();
+  const tests: Survey['tests'][number][] = [];
+  let startedAt = ownMs();
   const takeTrace = (): Trace => {
-    const trace = { reached: [...switches.reached], passes: switches.passes, ms: cpuMs() - startedAt };
+    const trace = { reached: [...switches.reached], passes: switches.passes, ms: ownMs() - startedAt };
     switches.start([]);
-    startedAt = cpuMs();
+    startedAt = ownMs();
     return trace;
   };
-  await runFile(file, async (_, run) => {
+  await runFile(file, [], async (path, run) => {
     setups.push(takeTrace());
     await run();
-    tests.push(takeTrace());
+    tests.push({ ...takeTrace(), path });
   });
   const setup = {
     reached: setups.flatMap(({ reached }) => reached),
@@ -71,12 +73,21 @@ async function survey(bundleUrl: string): Promise<Survey> {
   return { setup, tests, reachedAtLoad: [...switches.reachedAtLoad] };
 }
 
-async function tryMutants(bundleUrl: string, { test, mutants, usualPasses }: Trial): Promise<Reply> {
+async function tryMutants(bundleUrl: string, { path, mutants, usualPasses, limitMs }: Trial): Promise<Reply> {
   switches.start(mutants, usualPasses);
-  await runFile(await load(bundleUrl), async (index, run) => {
-    if (test === undefined || test === index) await run();
-  });
-  return { reached: mutants.filter((mutant) => switches.reached.has(mutant)) };
+  const file = await load(bundleUrl);
+  const startedAt = ownMs();
+  const watchdog = setInterval(() => ownMs() - startedAt > limitMs && process.exit(), 100).unref();
+  // A test that waits for nothing then ends the process at once.
+  process.channel?.unref();
+  try {
+    await runFile(file, path);
+  } finally {
+    process.channel?.ref();
+    clearInterval(watchdog);
+  }
+  const reached = mutants.filter((mutant) => switches.reached.has(mutant));
+  return { reached, passes: switches.passes, ms: ownMs() - startedAt };
 }
 
 // Work that an earlier mutant left behind may still fail. That says nothing about the present one.

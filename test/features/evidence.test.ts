@@ -47,7 +47,7 @@ GC pauses by server
   node9  no GC log covers this time: gc.log ends 32 min 32 s earlier
 
 node8/zookeeper.log:2  20 ms after
-  time zone UTC set by you for "node8", clock corrected by +0.001 s; times shown in +08:00
+  time zone UTC set by you for "node8", clock corrected by −0.001 s; times shown in +08:00
   +0.020 s  10:32:31.686 +08:00  2  WARN  ******* GOODBYE ********
   +0.320 s  10:32:31.986 +08:00  3  INFO  cut
   and 1 more in the window
@@ -77,7 +77,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 
 #### node8/zookeeper.log:2 · 20 ms after
 
-- time zone UTC set by you for "node8", clock corrected by +0.001 s; times shown in +08:00
+- time zone UTC set by you for "node8", clock corrected by −0.001 s; times shown in +08:00
 
 |  | time | line | level | message |
 | --- | --- | --- | --- | --- |
@@ -112,7 +112,7 @@ node9/gc.log:1  ends 32 min 32 s earlier (10:00:00 +08:00)
 | 10:32:31.686 +08:00 | server 8 timed out waiting for server 9 | \`node8/zookeeper.log:2\` | \`******* GOODBYE ********\` |
 
 - time zone +08:00 from the nearby JVM GC log (gc.log)
-- node8/zookeeper.log: time zone UTC set by you for "node8", clock corrected by +0.001 s
+- node8/zookeeper.log: time zone UTC set by you for "node8", clock corrected by −0.001 s
 - this is a timeout, but its length is unknown without zoo.cfg or the server's startup lines
 `,
     );

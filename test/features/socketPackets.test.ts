@@ -40,7 +40,7 @@ describe('an endpoint in a server log', () => {
     const rows = text.split('\n').filter((row) => /^(?:Packets|Closed|Captured|Connection)/.test(row));
     assert.deepEqual(rows, [
       `Packets from ${LEARNER} | last data 6.028 s earlier, at 08:50:09.070 +08:00 · TCP ACKs since then: 2 (1 with zero window) · next data 7.02 s later`,
-      'Packets from 10.0.0.5:2888 | last data 4.028 s earlier, at 08:50:11.070 +08:00 · no data in the next 10 s · 1 retransmitted',
+      'Packets from 10.0.0.5:2888 | last data 4.028 s earlier, at 08:50:11.070 +08:00 · no data captured in the next 10 s · 1 retransmitted',
       'Closed | by 10.0.0.5:2888 (RST at 08:50:22.118 +08:00)',
       'Captured in | zk-5/trace.txt',
     ]);

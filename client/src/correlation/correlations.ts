@@ -2,17 +2,11 @@ import * as vscode from 'vscode';
 import { type CorrelateParams, type Correlation, type Hit, type IsInFile, logInFile } from '#protocol';
 import { firstLineShown, locationInLog } from '../documents/slices.ts';
 import type { WayBack } from '../navigation/places.ts';
+import { type LineRange, rangeOfHit } from './lineRange.ts';
 
 /** A range of lines in a file, as an editor shows it. */
-export interface EditorLocation {
+export interface EditorLocation extends LineRange {
   readonly uri: vscode.Uri;
-  /** 0-based. */
-  readonly line: number;
-  readonly endLine: number;
-  /** The byte offset of the line. Set if the log is not indexed yet, so that its line numbers are unknown. */
-  readonly byte?: number;
-  /** The line's message, which is scrolled into view after a jump. */
-  readonly message?: string;
 }
 
 /** A correlation with the parameters that were sent for it. */
@@ -211,8 +205,7 @@ export const isShownBy =
 export const fileOf = (uri: string): vscode.Uri => vscode.Uri.parse(uri).with({ fragment: '' });
 
 /** Returns where a record of a correlation appears in an editor. */
-export function locationOfHit(uri: string, hit: Hit): EditorLocation {
-  const line = hit.line ?? 0;
-  const location = { uri: fileOf(uri), line, endLine: hit.endLine ?? line, message: hit.text };
-  return hit.line === undefined ? { ...location, byte: hit.byteOffset } : location;
-}
+export const locationOfHit = (uri: string, hit: Hit): EditorLocation => ({
+  uri: fileOf(uri),
+  ...rangeOfHit(hit),
+});

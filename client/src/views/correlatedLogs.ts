@@ -29,7 +29,8 @@ import {
   unreadText,
 } from './labels.ts';
 import { gcItem } from './gcItem.ts';
-import { formatIcon, levelIcon, WARNING } from './icons.ts';
+import { formatIcon } from './formatIcon.ts';
+import { levelIcon, WARNING } from './icons.ts';
 import { centerJumpEditors } from './jumpDecorations.ts';
 import { loggedLevel } from './loggedLevel.ts';
 import { opensBelow } from './otherLogsGroup.ts';

@@ -1,34 +1,24 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type Correlation, otherLogsText, pageTargetOf, visibleText, truncated } from '#protocol';
+import { type Correlation, pageTargetOf } from '#protocol';
 import { ASK_ASSISTANT, OPEN_AROUND, SET_CLOCK, SHOW_ALL_LOGS, SHOW_PAGE } from '../commands/ids.ts';
+import { type EditorLocation, fileOf } from '../correlation/correlations.ts';
 import { keepRowsBeforeUpdated } from '../correlation/correlationUpdates.ts';
 import { asPendingMove, pendingMove } from '../navigation/pendingMove.ts';
-import { correlationTitle } from './labels.ts';
 import type { Services } from '../services.ts';
 import { keepOrder } from './keepOrder.ts';
 import { readGrid } from './layout.ts';
 import { holdSplit } from './otherLogsGroup.ts';
-import { ALL_LOGS, ASK, CORRECT_CLOCK, SHOW_INCIDENT, UNFOLD_SERVER } from './pickButtons.ts';
-import {
-  FOLDS,
-  initialRow,
-  isVerdictRow,
-  searchRows,
-  verdictRowOf,
-  withoutRepeatedChanges,
-} from './pickLines.ts';
+import { ALL_LOGS, ASK, CORRECT_CLOCK, OPEN_SLICE, SHOW_INCIDENT, UNFOLD_SERVER } from './pickButtons.ts';
+import { placeholder, shownRows, titleOf } from './pickContent.ts';
+import { initialRow, isVerdictRow, verdictRowOf } from './pickLines.ts';
 import { PickPreviews, type PickStart } from './pickPreviews.ts';
-import {
-  isSelectable,
-  latePartOf,
-  pageOf,
-  type PickRow,
-  rowsOf,
-  uncomparedRows,
-  WORKSPACE_ROW,
-} from './pickRows.ts';
-import { settingRows } from './settingRows.ts';
+import { isSelectable, latePartOf, pageOf, type PickRow, type RowAction, WORKSPACE_ROW } from './pickRows.ts';
+
+type PickItem = vscode.QuickPickItem &
+  Omit<PickRow, 'location'> & { readonly location: EditorLocation | undefined };
+
+const pathOf = (uri: string): string => vscode.workspace.asRelativePath(fileOf(uri));
 
 const buttonsOf = (answer: Correlation): vscode.QuickInputButton[] =>
   pageOf(answer) ? [ASK, ALL_LOGS, SHOW_INCIDENT] : [ASK, ALL_LOGS];
@@ -47,7 +37,7 @@ export async function pickCorrelatedLog(services: Services, start: PickStart): P
   // Read the correlation only now, because it may have been updated while the editors were arranged.
   if (!correlations.current) return previews.cancel().then(() => undefined);
   const { answer, params } = correlations.current;
-  const pick = vscode.window.createQuickPick<PickRow>();
+  const pick = vscode.window.createQuickPick<PickItem>();
   pick.title = titleOf(answer);
   pick.placeholder = placeholder(answer, lineUp.hasOtherLog);
   pick.matchOnDescription = true;
@@ -57,29 +47,13 @@ export async function pickCorrelatedLog(services: Services, start: PickStart): P
   const unfolded = new Set<string>();
   const late = latePartOf(answer);
   const isSearching = (): boolean => pick.value.trim() !== '';
-  const rows = (shown: Correlation): PickRow[] => {
-    const listed = rowsOf(
-      shown,
-      isSearching() ? new Set(Object.values(FOLDS)) : unfolded,
-      late,
-      isSearching(),
+  const rows = (shown: Correlation): PickItem[] =>
+    shownRows(shown, { typed: pick.value, unfolded, late, incidents: services.incidents.answer, pathOf }).map(
+      itemOf,
     );
-    const all = [
-      ...listed,
-      ...settingRows(shown, listed, services.incidents.answer),
-      ...uncomparedRows(shown),
-    ];
-    const found = isSearching()
-      ? [
-          ...withoutRepeatedChanges(searchRows(all.filter(isSelectable), pick.value)),
-          ...all.filter((row) => row === WORKSPACE_ROW),
-        ]
-      : all;
-    return [...new Set(found)].map((row) => ({ ...row, alwaysShow: true }));
-  };
-  const firstSelected = (items: readonly PickRow[], shown: Correlation): PickRow | undefined =>
+  const firstSelected = (items: readonly PickItem[], shown: Correlation): PickItem | undefined =>
     (lineUp.hasOtherLog ? verdictRowOf(items) : undefined) ?? initialRow(items, shown);
-  const keepsLogs = (row: PickRow | undefined): boolean =>
+  const keepsLogs = (row: PickItem | undefined): boolean =>
     row !== undefined && isVerdictRow(row) && lineUp.hasOtherLog;
   pick.items = rows(answer);
   const initial = firstSelected(pick.items, answer);
@@ -105,7 +79,7 @@ export async function pickCorrelatedLog(services: Services, start: PickStart): P
     previewCurrent();
   };
   /** Opens a fold in place, and selects the first of its rows. */
-  const unfold = ({ key }: PickRow): void => {
+  const unfold = ({ key }: PickItem): void => {
     const shown = new Set(pick.items.map((row) => row.key));
     unfolded.add(key);
     updateRows(rows(correlations.current?.answer ?? answer).find((row) => !shown.has(row.key))?.key);
@@ -122,11 +96,11 @@ export async function pickCorrelatedLog(services: Services, start: PickStart): P
   const rowsBefore = keepRowsBeforeUpdated(services.server, correlations, (isBusy) => (pick.busy = isBusy));
 
   const releaseSplit = holdSplit();
-  let commandRow: PickRow | undefined;
+  let commandRow: PickItem | undefined;
   let buttonCommand: [command: string, argument: object] | undefined;
-  const [chosen, rowToSlice] = await new Promise<[PickRow | undefined, PickRow | undefined]>((resolve) => {
-    let accepted: PickRow | undefined;
-    let sliceRow: PickRow | undefined;
+  const [chosen, rowToSlice] = await new Promise<[PickItem | undefined, PickItem | undefined]>((resolve) => {
+    let accepted: PickItem | undefined;
+    let sliceRow: PickItem | undefined;
     pick.onDidChangeValue(() => updateRows(isSearching() ? '' : initialKey));
     pick.onDidChangeActive(([active]) => {
       if (!active) return;
@@ -211,27 +185,16 @@ export async function pickCorrelatedLog(services: Services, start: PickStart): P
   return target?.key === WORKSPACE_ROW.key ? 'workspace' : undefined;
 }
 
-/** A longer title would take a second line. */
-const MAX_TITLE_LENGTH = 72;
+const BUTTONS: Readonly<Record<RowAction, vscode.QuickInputButton>> = {
+  'unfold server': UNFOLD_SERVER,
+  'open slice': OPEN_SLICE,
+  'correct clock': CORRECT_CLOCK,
+};
 
-/** Adds the start of the user's message to the title. */
-function titleOf(answer: Correlation): string {
-  const title = correlationTitle(answer);
-  const { brief } = answer.pivot;
-  const whole = brief ? t('{0}: {1}', title, visibleText(brief)) : title;
-  const length = Math.max(title.length, MAX_TITLE_LENGTH);
-  return truncated(whole, length);
-}
-
-export const noOtherLogText = (): string => t('No other log found. Open the folder with all logs.');
-
-/** Builds the placeholder text. The keyboard hints come first, because the box truncates long text. */
-function placeholder({ scope, logs }: Correlation, isLinedUp: boolean): string {
-  if (logs.length === 0) return noOtherLogText();
-  const keys = isLinedUp
-    ? t('Enter keeps the logs lined up, ↑↓ previews, Escape cancels.')
-    : t('↑↓ previews, Enter opens, Escape cancels.');
-  const count = otherLogsText(logs.length);
-  // Only a scope that leaves logs out is worth naming.
-  return `${keys} ${scope.isComplete ? count : t('{0}: {1}', count, scope.reason)}`;
-}
+const itemOf = (row: PickRow): PickItem => ({
+  ...row,
+  alwaysShow: true,
+  location: row.location && { ...row.location, uri: fileOf(row.uri) },
+  ...(row.actions && { buttons: row.actions.map((action) => BUTTONS[action]) }),
+  ...(row.isSeparator && { kind: vscode.QuickPickItemKind.Separator }),
+});

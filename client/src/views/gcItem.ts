@@ -1,9 +1,11 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type GcVerdict, type LogHits, type Pause, visibleText } from '#protocol';
+import { type GcVerdict, visibleText } from '#protocol';
 import { OPEN_HIT } from '../commands/ids.ts';
 import { fileAndLine } from './labels.ts';
-import { formatIcon, WARNING } from './icons.ts';
+import { formatIcon } from './formatIcon.ts';
+import { longestPause } from './gcText.ts';
+import { WARNING } from './icons.ts';
 
 /** Builds a row with a server's GC verdict. A click opens its longest pause. */
 export function gcItem({ node, verdict, words, pauses, logs }: GcVerdict): vscode.TreeItem {
@@ -21,20 +23,4 @@ export function gcItem({ node, verdict, words, pauses, logs }: GcVerdict): vscod
     item.command = { title: t('Open'), command: OPEN_HIT, arguments: [{ log: { uri }, hit }] };
   }
   return item;
-}
-
-const longestPause = (pauses: readonly Pause[]): Pause | undefined =>
-  pauses.reduce<Pause | undefined>(
-    (best, pause) => (best && best.to - best.from >= pause.to - pause.from ? best : pause),
-    undefined,
-  );
-
-/**
- * Returns the GC verdict for a log's row. It appears on the log with the longest pause, or else on the
- * server's first GC log. Undefined if no GC log covers the time, which the row already says.
- */
-export function gcTextFor({ uri }: LogHits, gc: readonly GcVerdict[]): string | undefined {
-  const verdict = gc.find((candidate) => candidate.verdict !== 'unknown' && candidate.logs.includes(uri));
-  const uriWithVerdict = verdict && (longestPause(verdict.pauses)?.uri ?? verdict.logs[0]);
-  return uriWithVerdict === uri ? verdict?.words : undefined;
 }

@@ -1,16 +1,5 @@
 import * as vscode from 'vscode';
 
-const FORMAT_ICONS: Readonly<Record<string, string>> = {
-  zookeeper: 'pulse',
-  gc: 'dashboard',
-  tcpmon: 'globe',
-  capture: 'arrow-swap',
-  'transaction-log': 'database',
-};
-
-/** The codicon of a log's format. */
-export const formatIcon = (format: string): string => FORMAT_ICONS[format] ?? 'file';
-
 export const WARNING = new vscode.ThemeIcon('warning', new vscode.ThemeColor('list.warningForeground'));
 export const ERROR = new vscode.ThemeIcon('error', new vscode.ThemeColor('list.errorForeground'));
 

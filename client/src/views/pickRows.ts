@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import * as vscode from 'vscode';
 import {
   type Correlation,
   type FindingTarget,
@@ -17,13 +16,12 @@ import {
   type ServerRow,
   zoneLabel,
 } from '#protocol';
-import { type EditorLocation, fileOf, locationOfHit } from '../correlation/correlations.ts';
+import { type LineRange, rangeOfHit } from '../correlation/lineRange.ts';
 import { ASK_ASSISTANT, SHOW_FILES, SHOW_INCIDENTS, SHOW_PAGE } from '../commands/ids.ts';
 import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from './labels.ts';
-import { gcTextFor } from './gcItem.ts';
-import { formatIcon } from './icons.ts';
+import { formatIcon } from './formatIcon.ts';
+import { gcTextFor } from './gcText.ts';
 import { loggedLevel } from './loggedLevel.ts';
-import { CORRECT_CLOCK, OPEN_SLICE, UNFOLD_SERVER } from './pickButtons.ts';
 import {
   distanceText,
   FOLDS,
@@ -37,11 +35,15 @@ import {
 import { ASK_KEY, type ChangesFold, changesFold, offersAssistant } from './pickOffers.ts';
 import { lossRows, type VerdictRow, verdictRows } from './pickVerdict.ts';
 
+export type RowAction = 'unfold server' | 'open slice' | 'correct clock';
+
 /** A row of the quick pick of "Correlate Around This Line". */
-export type PickRow = vscode.QuickPickItem &
-  SearchedRow &
+export type PickRow = SearchedRow &
   Omit<RankedRow, 'location'> & {
-    readonly location: EditorLocation | undefined;
+    readonly location: LineRange | undefined;
+    /** Its buttons. Present for a log, or a line of one. */
+    readonly actions?: readonly RowAction[];
+    readonly isSeparator?: true;
     /** Whether Enter shows the rows that it stands for. */
     readonly isFold?: true;
     /** Replaces the log as the command's argument. */
@@ -127,7 +129,7 @@ export function rowsOf(
     const row = logRow(server, answer);
     const others = 'logs' in server ? server.logs.flatMap(({ uri }) => rest.get(uri) ?? []) : [];
     if (others.length === 0) return [row];
-    if (!unfolded.has(row.key)) return [{ ...row, buttons: [UNFOLD_SERVER, ...(row.buttons ?? [])] }];
+    if (!unfolded.has(row.key)) return [{ ...row, actions: ['unfold server', ...(row.actions ?? [])] }];
     for (const { uri } of others) rest.delete(uri);
     return [row, ...others.map((log) => logRow(log, answer))];
   };
@@ -184,7 +186,7 @@ const noFindingRow = ({ still }: Correlation): PickRow => ({
 export const uncomparedRows = ({ before }: Correlation): PickRow[] =>
   before?.notes.length ? [pageRow(t('Unusual'), before.notes.join(' '), { is: 'unusual' })] : [];
 
-export const isSelectable = ({ kind }: PickRow): boolean => kind !== vscode.QuickPickItemKind.Separator;
+export const isSelectable = ({ isSeparator }: Pick<PickRow, 'isSeparator'>): boolean => !isSeparator;
 
 const plainRow = (key: string, label: string): PickRow => ({ key, label, location: undefined, uri: '' });
 
@@ -205,7 +207,7 @@ function sharedRow(key: string, servers: readonly ServerRow[], listed: readonly 
 
 /** Puts a separator above rows, if there are any. */
 const section = (label: string, rows: readonly PickRow[]): PickRow[] =>
-  rows.length === 0 ? [] : [{ ...plainRow(label, label), kind: vscode.QuickPickItemKind.Separator }, ...rows];
+  rows.length === 0 ? [] : [{ ...plainRow(label, label), isSeparator: true }, ...rows];
 
 /** Returns the page of a correlation's finding. The expiry of one session has none, unless the list has it. */
 export const pageOf = ({ incident }: Correlation): FindingTarget | undefined =>
@@ -295,8 +297,6 @@ function iconOf(format: string, line: { readonly level?: string } = {}): string 
 const joined = (separator: string, ...parts: readonly (string | false | undefined)[]): string =>
   escapeLabel(parts.filter(Boolean).join(separator));
 
-const pathOf = (uri: string): string => vscode.workspace.asRelativePath(fileOf(uri));
-
 /** Builds a row of the list. It leaves the width to the message. */
 function lineRow(listed: ListedLine, { pivot, logs }: Correlation): PickRow {
   const { uri, line, instant, deltaMs, source, text, undated, isUnusual } = listed;
@@ -311,8 +311,7 @@ function lineRow(listed: ListedLine, { pivot, logs }: Correlation): PickRow {
     description: joined(' · ', shortMessage(listed), fileAndLine(uri, listed)),
     location: locationOfLine({ uri, line, text }, isUnusual),
     uri,
-    path: pathOf(uri),
-    buttons: [OPEN_SLICE],
+    actions: ['open slice'],
     ...(isUnusual && { role: 'unusual' }),
   };
 }
@@ -350,12 +349,11 @@ function logRow(row: LogRow | ServerRow, { gc = [] }: Correlation): PickRow {
       zone && isZoneMissing(zone) && t('time zone {0} assumed', zoneLabel(zone.name)),
       provisional && t('still being read'),
     ),
-    location: line && locationOfHit(uri, line),
+    location: line && rangeOfHit(line),
     uri,
     names: [name, member?.name ?? '', member?.address ?? ''],
-    path: pathOf(uri),
     remark,
-    buttons: [...(line ? [OPEN_SLICE] : []), ...(clockNote ? [CORRECT_CLOCK] : [])],
+    actions: [...(line ? ['open slice' as const] : []), ...(clockNote ? ['correct clock' as const] : [])],
     ...(row.status && { role: 'quiet' }),
     ...(log?.marked?.isOtherEnd && { role: 'other end' }),
   };
@@ -363,10 +361,9 @@ function logRow(row: LogRow | ServerRow, { gc = [] }: Correlation): PickRow {
 
 /** With `hasProgram`, the editor scrolls to the command or the message, and not to the program before it. */
 const locationOfLine = (
-  { uri, line, text }: LineLocation & { readonly text?: string },
+  { line, text }: LineLocation & { readonly text?: string },
   hasProgram = false,
-): EditorLocation => ({
-  uri: fileOf(uri),
+): LineRange => ({
   line,
   endLine: line,
   ...(text === undefined ? {} : { message: hasProgram ? text.replace(/^(?:sudo )?\S+: /, '') : text }),

@@ -12,7 +12,8 @@ import {
   zoneLabel,
 } from '#protocol';
 import { commonStartDay, countText, fileAndLine, ownerReasonText, timeWithOffsetText } from '../labels.ts';
-import { formatIcon, WARNING } from '../icons.ts';
+import { formatIcon } from '../formatIcon.ts';
+import { WARNING } from '../icons.ts';
 import { startText } from '../incidents/labels.ts';
 import {
   createRow,

@@ -125,8 +125,9 @@ function stoppedState({ from, to, phases }: Span & { phases: Phase[] }, moment: 
   const down = states.filter(({ process }) => process === 'down').map(({ server }) => server);
   const names = capitalised(formatServerList(down));
   const downAtLine = down.length === 1 ? t('{0} was down.', names) : t('{0} were down.', names);
-  // After a period that is over, a plain "was down" would read as the state at the line.
-  const whoWasDown = to <= moment.from ? t('Down in that period: {0}.', formatServerList(down)) : downAtLine;
+  // Before or after that period, a plain "was down" would read as the state at the line.
+  const isAtOtherTime = to <= moment.from || from - moment.to >= MIN_DELAY_MS;
+  const whoWasDown = isAtOtherTime ? t('Down in that period: {0}.', formatServerList(down)) : downAtLine;
   const [latest] = states
     .flatMap(({ period, serving }) => (serving === 'no' && period?.location ? period : []))
     .sort((a, b) => b.from - a.from);

@@ -125,5 +125,5 @@ export function describeZone({
   const text = t('time zone {0} {1}', zoneLabel(zone.name), zone.reason);
   return offsetMs === 0 || clockAheadMs === 0
     ? text
-    : t('{0}, clock corrected by {1}', text, formatDelta(offsetMs));
+    : t('{0}, clock corrected by {1}', text, formatDelta(-offsetMs));
 }

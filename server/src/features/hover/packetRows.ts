@@ -35,7 +35,7 @@ function sideText(
   return [
     last
       ? t('last data {0} earlier, at {1}', formatSpan(at - last.at), formatTime(last.at, zone))
-      : t('no data in the previous 20 s'),
+      : t('no data captured in the previous 20 s'),
     ...(isQuiet
       ? [
           zeroWindowCount > 0
@@ -43,7 +43,9 @@ function sideText(
             : t('TCP ACKs since then: {0}', ackCount),
         ]
       : []),
-    ...(next ? [t('next data {0} later', formatSpan(next.at - at))] : [t('no data in the next 10 s')]),
+    ...(next
+      ? [t('next data {0} later', formatSpan(next.at - at))]
+      : [t('no data captured in the next 10 s')]),
     ...(retransmissionCount > 0 ? [t('{0} retransmitted', retransmissionCount)] : []),
   ].join(' · ');
 }

@@ -166,6 +166,7 @@ async function resolvePosition(
     after,
     resolution: dialect.resolution,
     reach,
+    extent: 'log',
   });
   return {
     line: nearest.line,

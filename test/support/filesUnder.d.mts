@@ -1,0 +1,1 @@
+export function filesUnder(folder: string, name: RegExp, without?: string[]): string[];
