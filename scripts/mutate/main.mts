@@ -68,7 +68,7 @@ async function main(): Promise<void> {
   if (positionals.length === 0 || !/^[1-9]\d*$/.test(values.jobs)) throw new Error(USAGE);
   const { mutants, texts } = await mutate(root, [...new Set(positionals.flatMap(sourcesAt))]);
   const isChosen = (file: string): boolean => values.tests.some((part) => file.includes(part));
-  const tests = unitTestFiles().fast.filter((file) => isChosen(file) && !needsOwnProcess(file));
+  const tests = unitTestFiles().quick.filter((file) => isChosen(file) && !needsOwnProcess(file));
   if (tests.length === 0) throw new Error(`No quick test has ${values.tests.join(' or ')} in its path.`);
 
   // The bundles must be in the project, to find the packages that are not bundled.
