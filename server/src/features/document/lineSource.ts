@@ -47,8 +47,6 @@ export function recordAtLine(
       records[index + 1] !== undefined || to === source.lineCount || contextLines >= CONTEXT_LINES;
     if (record && isEndKnown && (index > 0 || from === 0))
       return { record, previous: records[index - 1], next: records[index + 1] };
-    if (from === 0 && to === source.lineCount)
-      return record && { record, previous: undefined, next: records[index + 1] };
     if (from === 0 && !record) return undefined;
   }
 }

@@ -28,20 +28,19 @@ export function sideRows(
   display: DisplayOptions,
 ): PopupRow[] {
   const { samples, logs } = side;
-  if (samples.length === 0) {
+  const nearest = samples.findLast((sample) => sample.at <= at) ?? samples[0];
+  if (!nearest) {
     const why =
       logs.length === 0
         ? t('no {0} from this host covers this time', title)
         : t('socket not found in {0}', logNamesText(logs, display));
     return [[label, why]];
   }
-  const nearest = samples.findLast((sample) => sample.at <= at) ?? samples[0];
-  const rows: PopupRow[] = [];
-  if (nearest) {
-    const values = valueText(nearest.values) || t('no values reported');
-    rows.push([label, measuredAt(values, nearest.at, at, display)]);
-  }
-  rows.push([t('Retransmitted'), retransmittedText(side, display)]);
+  const values = valueText(nearest.values) || t('no values reported');
+  const rows: PopupRow[] = [
+    [label, measuredAt(values, nearest.at, at, display)],
+    [t('Retransmitted'), retransmittedText(side, display)],
+  ];
   if (side.counterResets.length > 0) {
     const times = side.counterResets.map((resetAt) => formatSecond(resetAt, display.zone)).join(t(', '));
     rows.push([t('New connection'), t('the counter was reset at {0}', times)]);
