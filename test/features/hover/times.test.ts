@@ -35,28 +35,32 @@ JVM uptime 00:00:05.000
 Date and time | unknown: no nearby server log shows when this JVM started`],
 ]);
 
-/** A GC log with uptimes, whose pauses fit the gaps in the log of a server that started at 10:00:00. */
+/** A GC log with uptimes, of a JVM that ends when its server's log does. */
 const datedByStart = (cursorAt: string): Files => ({
-  'zk-1/zookeeper.log': serverLog(1, starts('10:00:01'), ...['03.990', '05.010', '06.990', '08.010', '09.090', '09.510', '10.000'].map((second) => runs(`10:00:${second}`))),
-  'zk-1/gc.log': [['5.000', 1_000], ['8.000', 1_000], ['9.500', 400]]
-    .map(([uptime, ms], id) => `[${uptime}s][info][gc] GC(${id}) Pause Young (Allocation Failure) 100M->20M(300M) ${ms}.000ms\n`)
-    .join('')
-    .concat('[10.050s][info][gc,heap,exit]  Metaspace       used 9793K, committed 9984K, reserved 1114112K\n')
-    .replace(cursorAt, `<|>${cursorAt}`),
+  'zk-1/zookeeper.log': serverLog(1, starts('10:00:01'), runs('10:00:09.900')),
+  'zk-1/gc.log': `[5.000s][info][gc] GC(1) Pause Young (Allocation Failure) 100M->20M(300M) 1000.000ms
+[10.000s][info][gc,heap,exit]  Metaspace       used 9793K, committed 9984K, reserved 1114112K
+`.replace(cursorAt, `<|>${cursorAt}`),
 });
 
 table('the hover in a GC log that was dated from its server', rowsWith(/^(?:Time|Started|Ended|Date)/), [
-  ['says so on the uptime', datedByStart('5.000'), "Date and time | unknown: could not confirm that the server start in the nearby ZooKeeper server log (zookeeper.log) belongs to this JVM run"],
-  ['says so on a pause', datedByStart('Pause Young'), ""],
-  ['does not on a level', datedByStart('info'), ""],
+  ['says so on the uptime', datedByStart('5.000'), `
+Date and time | 2026-03-02 10:00:04.900 UTC
+Time | UTC dated from the server start in the nearby ZooKeeper server log (zookeeper.log), ± 1.004 s (assumed)`],
+  ['says so on a pause', datedByStart('Pause Young'), `
+Started | 2026-03-02 10:00:03.900 UTC
+Ended | 2026-03-02 10:00:04.900 UTC
+Time | UTC dated from the server start in the nearby ZooKeeper server log (zookeeper.log), ± 1.004 s (assumed)`],
+  ['does not on a level', datedByStart('info'), ''],
 ]);
 
-const corrected = { settings: { zones: { '*': 'UTC' }, offsets: { '**/zk-1/*': 2_000 } } };
+const corrected = { settings: { zones: { '*': 'UTC' }, clockOffsets: { '**/zk-1/*': 2_000 } } };
 const gcLogAt = (text: string): Files => ({ 'zk-1/gc.log': gcLogUntil('10:00:20').replace(text, `<|>${text}`) });
 
 table('the hover in a log whose clock is corrected', rowsWith(/^(?:Started|Ended|Clock)/, corrected), [
   ['has the true times of a pause', gcLogAt('Pause Full'), `
-Started | 2026-03-02 10:00:00.000 UTC
-Ended | 2026-03-02 10:00:20.000 UTC`],
+Started | 2026-03-02 09:59:58.000 UTC
+Ended | 2026-03-02 10:00:18.000 UTC
+Clock | corrected by −2.000 s`],
   ['does not mention the clock without a time', gcLogAt('info'), ""],
 ]);
