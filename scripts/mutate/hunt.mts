@@ -29,7 +29,11 @@ export async function hunt(
     if (test.mutants.every((mutant) => caught.has(mutant))) return;
     const alone = await ask(runner, test, []);
     if (!('ms' in alone)) return;
-    const measured = { ...test, ms: Math.max(test.ms, alone.ms), passes: Math.max(test.passes, alone.passes) };
+    const measured = {
+      ...test,
+      ms: Math.max(test.ms, alone.ms),
+      passes: Math.max(test.passes, alone.passes),
+    };
     const isPostponed = index < firstCount && alone.ms > test.ms + MAX_EXTRA_MS;
     if (isPostponed) queue.push(measured);
     else for (const mutant of await failingMutants(runner, measured, caught)) caught.set(mutant, measured);
@@ -42,7 +46,11 @@ export async function hunt(
 }
 
 /** Finds those of the mutants of a test that fail it, and that no other test has caught. */
-async function failingMutants(runner: Runner, test: Test, caught: ReadonlyMap<Mutant, Test>): Promise<Mutant[]> {
+async function failingMutants(
+  runner: Runner,
+  test: Test,
+  caught: ReadonlyMap<Mutant, Test>,
+): Promise<Mutant[]> {
   const waiting = new Set(test.mutants.filter((mutant) => !caught.has(mutant)));
   const failing: Mutant[] = [];
   /** Returns whether a group passes. A mutant that another kept from running goes on waiting. */
@@ -62,7 +70,10 @@ async function failingMutants(runner: Runner, test: Test, caught: ReadonlyMap<Mu
     } else {
       // Neighbours often fail only together, such as two guards against the same input.
       const hasPassed = await tryGroup(group.filter((_, index) => index % 2 === 0));
-      await tryGroup(group.filter((_, index) => index % 2 === 1), hasPassed && reply !== undefined);
+      await tryGroup(
+        group.filter((_, index) => index % 2 === 1),
+        hasPassed && reply !== undefined,
+      );
     }
     return false;
   };
@@ -95,7 +106,9 @@ async function catcherAtLoad(
     .filter(([{ file }]) => file === mutant.file)
     .sort(([a], [b]) => Math.abs(a.line - mutant.line) - Math.abs(b.line - mutant.line))
     .map(([, test]) => test);
-  const reachingFile = nearestTo(mutant, tests).filter(({ mutants }) => mutants.some(({ file }) => file === mutant.file));
+  const reachingFile = nearestTo(mutant, tests).filter(({ mutants }) =>
+    mutants.some(({ file }) => file === mutant.file),
+  );
   const candidates = new Set([...catchers, ...reachingFile, ...nearestTo(mutant, tests)]);
   await runner.stop();
   for (const test of [...candidates].slice(0, MAX_TESTS_AT_LOAD)) {

@@ -62,7 +62,11 @@ function progressPrinter(): (share: number, caught: number) => void {
 async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
-    options: { tests: { type: 'string', multiple: true, default: [''] }, jobs: { type: 'string', default: String(availableParallelism()) }, help: { type: 'boolean' } },
+    options: {
+      tests: { type: 'string', multiple: true, default: [''] },
+      jobs: { type: 'string', default: String(availableParallelism()) },
+      help: { type: 'boolean' },
+    },
   });
   if (values.help) return console.log(USAGE);
   if (positionals.length === 0 || !/^[1-9]\d*$/.test(values.jobs)) throw new Error(USAGE);
@@ -76,10 +80,14 @@ async function main(): Promise<void> {
   const temporary = mkdtempSync(join(tmpdir(), 'log-lens-mutate-'));
   process.once('SIGINT', () => process.exit(130));
   process.once('exit', () => {
-    for (const folder of [bundles, temporary]) rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    for (const folder of [bundles, temporary])
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
   });
   const { script, files } = await bundleWithMutants(tests, texts, bundles);
-  const runners = Array.from({ length: Number(values.jobs) }, (_, job) => new Runner(script, join(temporary, String(job))));
+  const runners = Array.from(
+    { length: Number(values.jobs) },
+    (_, job) => new Runner(script, join(temporary, String(job))),
+  );
   const caught = await hunt(await findTests(files, mutants, runners), runners, progressPrinter());
   await Promise.all(runners.map((runner) => runner.stop()));
   console.log(report(mutants, (mutant) => caught.has(mutant)));

@@ -18,7 +18,8 @@ interface Sample {
 }
 
 /** Text may precede a sample, such as a progress bar that was printed to the same terminal. */
-const SAMPLE = /(?:tcp,LocalAddr=([^,]*),PeerAddr=([^,]*),|nic,Name=[^,]*,|net,)Hostname=(.*) ([A-Z]\w*=\S+) (\d{10})(?:\d{3}|\d{9})?\r?$/;
+const SAMPLE =
+  /(?:tcp,LocalAddr=([^,]*),PeerAddr=([^,]*),|nic,Name=[^,]*,|net,)Hostname=(.*) ([A-Z]\w*=\S+) (\d{10})(?:\d{3}|\d{9})?\r?$/;
 
 function parseSample(line: string): Sample | undefined {
   const [, local, peer, tags, fields, second] = SAMPLE.exec(line) ?? [];
@@ -45,7 +46,9 @@ async function recordsOf(file: URL): Promise<LogRecord[]> {
 const isReadAs = ({ host, fields, second }: Sample, record: LogRecord): boolean =>
   record.stamp === second * 1000 &&
   record.fields['Hostname'] === host &&
-  [...fields].every(([name, text]) => String(record.fields[name]) === text || record.fields[name] === Number(text));
+  [...fields].every(
+    ([name, text]) => String(record.fields[name]) === text || record.fields[name] === Number(text),
+  );
 
 /** Lists each increase of RetransTotal as `LOCAL>PEER FROM → TO +COUNT`. */
 function increasesIn(samples: readonly Sample[]): string[] {

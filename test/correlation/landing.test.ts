@@ -21,7 +21,11 @@ function checkLanding(
   expected: string,
 ): void {
   const surroundings = { before, after, resolution, zone: '+08:00', reach: { before: 5000, after: 5000 } };
-  const { landing, explanation } = describeLanding({ ...surroundings, extent: 'log', pivot: instant(Date.parse(pivot)) });
+  const { landing, explanation } = describeLanding({
+    ...surroundings,
+    extent: 'log',
+    pivot: instant(Date.parse(pivot)),
+  });
   assert.equal(`${landing}: ${explanation}`, expected);
 }
 

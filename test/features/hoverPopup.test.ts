@@ -61,17 +61,55 @@ describe("a hover in VS Code's popup", () => {
 
 /** Gives the length of each line of a popup, and marks those that are cut. */
 const shapeOf = (card: Card): string =>
-  inPopup(card).map((line) => `${line.length}${line.endsWith('…') ? '…' : ''}`).join(' ');
+  inPopup(card)
+    .map((line) => `${line.length}${line.endsWith('…') ? '…' : ''}`)
+    .join(' ');
 const words = (count: number): string => 'word '.repeat(count).trim();
 
 table('a popup that is too high', shapeOf, [
-  ['keeps two lines of each long row, if that is enough', { title: 'T', rows: rows(4, words(100)) }, "1 287… 287… 195… 195…"],
-  ['keeps one line of the last ones otherwise', { title: 'T', rows: rows(6, words(100)) }, "1 195… 195… 195… 102… 102… 102…"],
-  ['cuts only the longest row', { title: 'T', rows: [...rows(2, words(30)), ['Long', words(400)]], notes: [words(30)] }, "1 159 159 284… 149"],
-  ['counts capitals and digits as wider', { title: 'T', rows: rows(9, 'WORD1 '.repeat(14)) }, "1 88… 88… 88… 88… 88… 88… 88… 88… 88…"],
-  ['counts a heading of two lines', { title: words(12), remark: words(6), links: [`[${words(4)}](command:a)`], rows: rows(9, FULL_LINE) }, "113 89 89 89 89 89 89 89 1…"],
-  ['does not count the target of a link', { title: 'T', links: [`[Copy](command:${'a'.repeat(200)})`], rows: rows(9, FULL_LINE) }, "8 89 89 89 89 89 89 89 89 89"],
-  ['leaves less room beside a long label', { title: 'T', rows: [[words(7), 'x'], ...rows(8, FULL_LINE)] }, "1 38 75… 75… 75… 75… 75… 75… 75… 75…"],
-  ['drops the last notes before any row', { title: 'T', rows: rows(6, FULL_LINE), notes: ['a', 'bb', 'ccc', 'dddd'] }, "1 89 89 89 89 89 89 1 1…"],
-  ['keeps its footer in place of the ellipsis', { title: 'T', rows: rows(6, FULL_LINE), notes: ['a', 'bb', 'ccc'], footer: 'Links' }, "1 89 89 89 89 89 89 1 5"],
+  [
+    'keeps two lines of each long row, if that is enough',
+    { title: 'T', rows: rows(4, words(100)) },
+    '1 287… 287… 195… 195…',
+  ],
+  [
+    'keeps one line of the last ones otherwise',
+    { title: 'T', rows: rows(6, words(100)) },
+    '1 195… 195… 195… 102… 102… 102…',
+  ],
+  [
+    'cuts only the longest row',
+    { title: 'T', rows: [...rows(2, words(30)), ['Long', words(400)]], notes: [words(30)] },
+    '1 159 159 284… 149',
+  ],
+  [
+    'counts capitals and digits as wider',
+    { title: 'T', rows: rows(9, 'WORD1 '.repeat(14)) },
+    '1 88… 88… 88… 88… 88… 88… 88… 88… 88…',
+  ],
+  [
+    'counts a heading of two lines',
+    { title: words(12), remark: words(6), links: [`[${words(4)}](command:a)`], rows: rows(9, FULL_LINE) },
+    '113 89 89 89 89 89 89 89 1…',
+  ],
+  [
+    'does not count the target of a link',
+    { title: 'T', links: [`[Copy](command:${'a'.repeat(200)})`], rows: rows(9, FULL_LINE) },
+    '8 89 89 89 89 89 89 89 89 89',
+  ],
+  [
+    'leaves less room beside a long label',
+    { title: 'T', rows: [[words(7), 'x'], ...rows(8, FULL_LINE)] },
+    '1 38 75… 75… 75… 75… 75… 75… 75… 75…',
+  ],
+  [
+    'drops the last notes before any row',
+    { title: 'T', rows: rows(6, FULL_LINE), notes: ['a', 'bb', 'ccc', 'dddd'] },
+    '1 89 89 89 89 89 89 1 1…',
+  ],
+  [
+    'keeps its footer in place of the ellipsis',
+    { title: 'T', rows: rows(6, FULL_LINE), notes: ['a', 'bb', 'ccc'], footer: 'Links' },
+    '1 89 89 89 89 89 89 1 5',
+  ],
 ]);

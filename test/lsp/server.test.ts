@@ -205,7 +205,11 @@ describe('logLens.correlate', () => {
       uris: [folder.uri(PIVOT), folder.uri('node8/zookeeper.log')],
     });
     const answer = await correlate(client, { uri: folder.uri(PIVOT), line: 1 });
-    assert.deepEqual(answer.scope, { name: 'workspace', reason: 'all logs in the workspace', isComplete: true });
+    assert.deepEqual(answer.scope, {
+      name: 'workspace',
+      reason: 'all logs in the workspace',
+      isComplete: true,
+    });
     assert.equal(answer.logs.length, Object.keys(TEXTS).length - 1);
   });
 

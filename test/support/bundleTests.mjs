@@ -51,7 +51,10 @@ const keepSourcePaths = {
   setup(build) {
     build.onLoad(
       { filter: /[\\/](?:test|scripts[\\/]cases)[\\/](?:.*\.ts|support[\\/]\w+\.mjs)$/ },
-      async ({ path: file }) => ({ loader: 'ts', contents: withSourcePaths(await readFile(file, 'utf8'), file) }),
+      async ({ path: file }) => ({
+        loader: 'ts',
+        contents: withSourcePaths(await readFile(file, 'utf8'), file),
+      }),
     );
   },
 };

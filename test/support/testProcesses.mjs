@@ -7,7 +7,12 @@ export const TEST_ENVIRONMENT = { TZ: 'America/New_York' };
 /** Optimising only the hottest functions saves a tenth. Later versions of Node do not know this flag. */
 const NODE_20_FLAGS = process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [];
 /** Less compiling and fewer GCs save a fifth of the CPU time of these short, allocation-heavy processes. */
-export const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=64', '--max-semi-space-size=128', ...NODE_20_FLAGS];
+export const V8_FLAGS = [
+  '--no-turbo-inlining',
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=128',
+  ...NODE_20_FLAGS,
+];
 
 /**
  * Matches test files that cannot share a process. They measure the whole process (executed steps, bytes read,
@@ -16,7 +21,8 @@ export const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=64', '--m
 const NEEDS_OWN_PROCESS = /support\/(?:steps|bytesRead)\.ts'|setFlagsFromString|^mock\.|^\/\/ Own process: /m;
 
 /** Whether a test file, given by its path from the project root, cannot share a process. */
-export const needsOwnProcess = (file) => NEEDS_OWN_PROCESS.test(fs.readFileSync(path.join(root, file), 'utf8'));
+export const needsOwnProcess = (file) =>
+  NEEDS_OWN_PROCESS.test(fs.readFileSync(path.join(root, file), 'utf8'));
 
 /**
  * Groups test files into one process per folder, so that the code under test is compiled once per folder.

@@ -81,7 +81,10 @@ function describeDistance({
       const end = formatRelativeTo(pivot, shift(pivot, -before), zone);
       return { landing: 'ends-before', explanation: t('ends {0} earlier ({1})', formatSpan(before), end) };
     }
-    return { landing: 'before', explanation: t('{0} before, {1}', formatSpan(before), lastEntryText(extent)) };
+    return {
+      landing: 'before',
+      explanation: t('{0} before, {1}', formatSpan(before), lastEntryText(extent)),
+    };
   }
   if (before === undefined && after !== undefined) {
     if (after > reach.after) {

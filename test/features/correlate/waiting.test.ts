@@ -1,6 +1,9 @@
 // What a correlation waits for, and what it leaves for later in a large folder.
 import { correlate } from '../../../server/src/features/correlate/correlate.ts';
-import { finishCorrelation, type FinishOptions } from '../../../server/src/features/correlate/finishCorrelation.ts';
+import {
+  finishCorrelation,
+  type FinishOptions,
+} from '../../../server/src/features/correlate/finishCorrelation.ts';
 import { hasOrdinarySize } from '../../../server/src/features/correlate/folderSize.ts';
 import { needsSessionSearch } from '../../../server/src/features/correlate/namedSession.ts';
 import { prepareCorrelation } from '../../../server/src/features/correlate/rowsBefore.ts';
@@ -15,23 +18,40 @@ import { createWorkspace } from '../../support/workspace.ts';
 const MB = 1 << 20;
 
 /** Stands for a folder, of whose logs only the sizes matter. */
-const folderOf = (logs: readonly object[], otherLogs: readonly object[] = []): Snapshot => ({ logs, otherLogs }) as unknown as Snapshot;
+const folderOf = (logs: readonly object[], otherLogs: readonly object[] = []): Snapshot =>
+  ({ logs, otherLogs }) as unknown as Snapshot;
 const small = (count: number): object[] => Array.from({ length: count }, () => ({ size: 0 }));
-const transactions = (usedBytes: number): object => ({ size: 64 * MB, decoded: { transactions: { usedBytes: () => Promise.resolve(usedBytes) } } });
+const transactions = (usedBytes: number): object => ({
+  size: 64 * MB,
+  decoded: { transactions: { usedBytes: () => Promise.resolve(usedBytes) } },
+});
 
-table('a folder is small enough to wait for', async (folder: Snapshot) => String(await hasOrdinarySize(folder)), [
-  ['with 30 MB', folderOf([{ size: 20 * MB }], [{ size: 10 * MB }]), 'true'],
-  ["not with 40 MB, counting other programs' logs", folderOf([{ size: 20 * MB }], [{ size: 20 * MB }]), 'false'],
-  ['with 512 tiny files', folderOf(small(500), small(12)), 'true'],
-  ['not with more', folderOf(small(500), small(13)), 'false'],
-  ['not with 4 MB that are compressed', folderOf([{ size: 4 * MB, compressed: {} }]), 'false'],
-  ["not with 4 MB of tcpmon's data", folderOf([{ size: 4 * MB, decoded: { samples: {} } }]), 'false'],
-  ['with a transaction log that is mostly zeros', folderOf([transactions(MB)]), 'true'],
-  ['not with a full one', folderOf([transactions(40 * MB)]), 'false'],
-]);
+table(
+  'a folder is small enough to wait for',
+  async (folder: Snapshot) => String(await hasOrdinarySize(folder)),
+  [
+    ['with 30 MB', folderOf([{ size: 20 * MB }], [{ size: 10 * MB }]), 'true'],
+    [
+      "not with 40 MB, counting other programs' logs",
+      folderOf([{ size: 20 * MB }], [{ size: 20 * MB }]),
+      'false',
+    ],
+    ['with 512 tiny files', folderOf(small(500), small(12)), 'true'],
+    ['not with more', folderOf(small(500), small(13)), 'false'],
+    ['not with 4 MB that are compressed', folderOf([{ size: 4 * MB, compressed: {} }]), 'false'],
+    ["not with 4 MB of tcpmon's data", folderOf([{ size: 4 * MB, decoded: { samples: {} } }]), 'false'],
+    ['with a transaction log that is mostly zeros', folderOf([transactions(MB)]), 'true'],
+    ['not with a full one', folderOf([transactions(40 * MB)]), 'false'],
+  ],
+);
 
 const searches = async ([level, text, megabytes = 4_000]: [string, string, number?]): Promise<string> =>
-  String(await needsSessionSearch({ level, text } as PivotHit, folderOf([{ size: megabytes * MB, dialect: { catalogue: {} } }])));
+  String(
+    await needsSessionSearch(
+      { level, text } as PivotHit,
+      folderOf([{ size: megabytes * MB, dialect: { catalogue: {} } }]),
+    ),
+  );
 
 table('the finding of a line needs a search of large logs', searches, [
   ['for a warning about a session', ['WARN', `Close of session ${FIRST_SESSION}`], 'true'],
@@ -49,7 +69,11 @@ async function partsOf([options, isPrepared]: [FinishOptions, boolean]): Promise
   const around = await correlate(snapshot, { uri: folder.uri('zk-1/zookeeper.log'), line: 5 });
   if (isPrepared) await prepareCorrelation(snapshot);
   const { logs, incident, before, membersPending } = await finishCorrelation(around, snapshot, options);
-  const parts = [logs.some(({ marked }) => marked) && 'marks', incident && !membersPending && 'finding', before && 'unusual'];
+  const parts = [
+    logs.some(({ marked }) => marked) && 'marks',
+    incident && !membersPending && 'finding',
+    before && 'unusual',
+  ];
   return parts.filter(Boolean).join(', ');
 }
 

@@ -101,7 +101,11 @@ function chooseScope(
   const scopeText = name === 'open' ? t('{0}, because no other log is open', allLogs) : allLogs;
   const reason = [scopeText, snapshot.skippedNote].filter(Boolean).join(t('; '));
   const isComplete = name !== 'open' && !snapshot.isCut && snapshot.skippedNote === '';
-  return { logs: all, unusable: snapshot.unreadable, scope: { name: 'workspace', reason, ...(isComplete && { isComplete }) } };
+  return {
+    logs: all,
+    unusable: snapshot.unreadable,
+    scope: { name: 'workspace', reason, ...(isComplete && { isComplete }) },
+  };
 }
 
 /** How long a provisional answer waits for the servers to be identified. */

@@ -22,8 +22,6 @@ const MIN_MB_PER_S = 20;
 /** ZGC is ready for production from this JDK on. */
 const ZGC_JDK = 15;
 
-
-
 /**
  * Chooses the advice for a GC pause by what made it long: a full heap, a lack of CPU, an explicit GC, or a
  * slow collector.
