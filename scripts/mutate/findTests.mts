@@ -19,9 +19,11 @@ export interface Test {
   readonly mutants: Mutant[];
 }
 
-/** The tests that load a mutated file, the quickest first, and the mutants that run at load. */
 export interface Coverage {
+  /** The tests that reach a mutant, the quickest first. */
   readonly tests: readonly Test[];
+  /** Each file that loads a mutant, as one test. */
+  readonly wholeFiles: readonly Test[];
   readonly reachedAtLoad: readonly Mutant[];
 }
 
@@ -35,11 +37,14 @@ export async function findTests(
   const importing = files.filter(({ distances }) => mutatedFiles.some((file) => distances.has(file)));
   console.error(`Looking for the tests of ${mutants.length} mutants in ${importing.length} test files.`);
   const reachedBy = new Map<Test, ReadonlySet<number>>();
+  const wholeFiles: Test[] = [];
   const atLoad = new Set<number>();
   await shareAmong(runners, importing, async (file, runner) => {
     const reply = await runner.ask({ bundleUrl: file.bundleUrl }, SURVEY_LIMIT_MS);
     if ('error' in reply) console.error(`Left out ${file.name}, which fails without mutants: ${reply.error}`);
     if (!('tests' in reply)) return;
+    const whole = sumOf([reply.setup, ...reply.tests]);
+    wholeFiles.push({ file, path: [], passes: whole.passes, ms: whole.ms, mutants: [] });
     for (const id of reply.reachedAtLoad) atLoad.add(id);
     for (const [path, { reached, passes, ms }] of partsOf(reply))
       reachedBy.set({ file, path, passes, ms, mutants: [] }, new Set(reached));
@@ -50,7 +55,8 @@ export async function findTests(
     for (const test of nearestTo(mutant, reaching).slice(0, MAX_TESTS_PER_MUTANT)) test.mutants.push(mutant);
   }
   return {
-    tests: quickestFirst,
+    tests: quickestFirst.filter((test) => test.mutants.length > 0),
+    wholeFiles,
     reachedAtLoad: mutants.filter(({ id }) => atLoad.has(id)),
   };
 }

@@ -12,17 +12,17 @@ const TIMEOUT_FACTOR = 10;
 const KILL_FACTOR = 10;
 /** A test that takes this much longer alone shares work with others of its file. It is tried last. */
 const MAX_EXTRA_MS = 150;
-/** A mutant that runs at load is tried against this many tests, in a process of its own. */
-const MAX_TESTS_AT_LOAD = 30;
+/** A mutant that runs at load is tried against this many whole files, in a process of its own. */
+const MAX_FILES_AT_LOAD = 3;
 
 /** Returns the test that caught each mutant. */
 export async function hunt(
-  { tests, reachedAtLoad }: Coverage,
+  { tests, wholeFiles, reachedAtLoad }: Coverage,
   runners: readonly Runner[],
   onProgress: (share: number, caught: number) => void,
 ): Promise<Map<Mutant, Test>> {
   const caught = new Map<Mutant, Test>();
-  const queue = tests.filter(({ mutants }) => mutants.length > 0);
+  const queue = [...tests];
   const firstCount = queue.length;
   await shareAmong(runners, queue, async (test, runner, index) => {
     onProgress(index / queue.length, caught.size);
@@ -39,7 +39,7 @@ export async function hunt(
     else for (const mutant of await failingMutants(runner, measured, caught)) caught.set(mutant, measured);
   });
   await shareAmong(runners, reachedAtLoad, async (mutant, runner) => {
-    const test = caught.get(mutant) ?? (await catcherAtLoad(runner, mutant, tests, caught));
+    const test = caught.get(mutant) ?? (await catcherAtLoad(runner, mutant, wholeFiles, caught));
     if (test) caught.set(mutant, test);
   });
   return caught;
@@ -95,28 +95,19 @@ function apart(mutants: Iterable<Mutant>): Mutant[] {
   return chosen;
 }
 
-/** Tries the tests that caught the nearest mutants, and then the nearest by imports. */
+/** Tries the files that caught the most other mutants of its file, and then the nearest by imports. */
 async function catcherAtLoad(
   runner: Runner,
   mutant: Mutant,
-  tests: readonly Test[],
+  wholeFiles: readonly Test[],
   caught: ReadonlyMap<Mutant, Test>,
 ): Promise<Test | undefined> {
-  const catchers = [...caught]
-    .filter(([{ file }]) => file === mutant.file)
-    .sort(([a], [b]) => Math.abs(a.line - mutant.line) - Math.abs(b.line - mutant.line))
-    .map(([, test]) => test);
-  const reachingFile = nearestTo(mutant, tests).filter(({ mutants }) =>
-    mutants.some(({ file }) => file === mutant.file),
-  );
-  const candidates = new Set([...catchers, ...reachingFile, ...nearestTo(mutant, tests)]);
+  const catchers = [...caught].filter(([{ file }]) => file === mutant.file).map(([, { file }]) => file);
+  const countOf = (test: Test): number => catchers.filter((file) => file === test.file).length;
+  const bestFirst = nearestTo(mutant, wholeFiles).sort((a, b) => countOf(b) - countOf(a));
   await runner.stop();
-  for (const test of [...candidates].slice(0, MAX_TESTS_AT_LOAD)) {
-    if (await passes(runner, test, [mutant])) continue;
-    if (catchers.includes(test)) return test;
-    await runner.stop();
-    return (await passes(runner, test, [])) ? test : undefined;
-  }
+  for (const test of bestFirst.slice(0, MAX_FILES_AT_LOAD))
+    if (!(await passes(runner, test, [mutant]))) return test;
   return undefined;
 }
 
