@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { SemanticTokenTypes } from 'vscode-languageserver-types';
 import type { LineSource } from '../../server/src/features/document/lineSource.ts';
 import {
   allSemanticTokens,
@@ -145,7 +146,7 @@ describe('the semantic token types', () => {
     assert.equal(full, true);
     assert.equal(semanticTokenCapabilities(true).full, false);
     assert.deepEqual(
-      legend.tokenTypes.filter((type) => type.startsWith('log')),
+      legend.tokenTypes.filter((type) => !Object.values<string>(SemanticTokenTypes).includes(type)),
       [],
     );
   });

@@ -246,3 +246,89 @@ table("around a client's lost connection, the finding", findingAt, [
     'disruption unreachable-port/client-refused from 10:01:56; listed as the problem of 10:01:56',
   ],
 ]);
+
+/** Server 1 is out from 10:02:15, and so is the newest trouble of the ensemble. */
+const withFreshOutage = (lines: { 2?: string[]; 3?: string[] } = {}): Files =>
+  serversWithSessions({ ...lines, 1: [diskFull('10:02:15'), starts('10:02:50'), follows('10:02:52')] });
+const fsync = (time: string, cursor = ''): string =>
+  `${time} WARN FileTxnLog: ${cursor}fsync-ing the write ahead log in SyncThread:2 took 3000ms which will adversely effect operation latency.`;
+const slowDisk = (cursorAt: number): string[] =>
+  [10, 14, 18, 22, 26, 30, 34].map((second) => fsync(`10:02:${second}`, second === cursorAt ? '<|>' : ''));
+const expiry = `10:02:06 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`;
+const pausedBesideOutage = { ...pausedClient, ...withFreshOutage({ 3: [expiry] }) };
+
+table('beside a fresh outage, the finding', findingAt, [
+  [
+    'is the problem whose line is asked about',
+    { files: withFreshOutage({ 2: slowDisk(34) }) },
+    'occurrence disk/slow-fsync from 10:02:10; listed as the problem of 10:02:10; also disk/full',
+  ],
+  [
+    'is that problem on a line that it does not quote',
+    { files: withFreshOutage({ 2: slowDisk(22) }) },
+    'occurrence disk/slow-fsync from 10:02:10; listed as the problem of 10:02:10; also disk/full',
+  ],
+  [
+    'is the outage on another line of that server',
+    { files: withFreshOutage({ 2: [...slowDisk(0), '10:02:35 WARN Plugin: <|>odd'] }) },
+    'incident disk/full from 10:02:15; also disk/slow-fsync',
+  ],
+  [
+    "is a client's expiry for a program on its host",
+    fromProgram(pausedBesideOutage, '10:02:25', 'shop1'),
+    'disruption client-gc/pause from 10:02:00; listed as the problem of 10:02:00; also disk/full',
+  ],
+  [
+    'is the outage for another host',
+    fromProgram(pausedBesideOutage, '10:02:25'),
+    'incident disk/full from 10:02:15; also client-gc/pause',
+  ],
+  [
+    "is the outage for a server's host",
+    fromProgram(pausedBesideOutage, '10:02:25', 'zk-2'),
+    'incident disk/full from 10:02:15; also client-gc/pause',
+  ],
+  [
+    "is the expiry on the server's line about it",
+    { files: withCursor(pausedBesideOutage, 'zk-3/zookeeper.log', 'Expiring') },
+    'disruption client-gc/pause from 10:02:00; listed as the problem of 10:02:00; also disk/full',
+  ],
+]);
+
+const pausedBeforeOutage = (leaderLine: string): Files => ({
+  ...followerPauses,
+  ...ensemble({ 2: [diskFull('10:01:49'), starts('10:02:50'), follows('10:02:52')] }),
+  'zk-1/zookeeper.log': followerPauses['zk-1/zookeeper.log']!,
+  'zk-3/zookeeper.log': followerPauses['zk-3/zookeeper.log']!.replace(leaderLine, `<|>${leaderLine}`),
+});
+
+table("on a leader's line about a follower, the finding", findingAt, [
+  [
+    "is that follower's outage",
+    { files: pausedBeforeOutage('Unexpected') },
+    'incident jvm-pause/gc from 10:01:40; also disk/full',
+  ],
+]);
+
+const request = (time: string, cursor = ''): string =>
+  `${time} ${cursor}Failed\norg.apache.zookeeper.KeeperException$NoAuthException: KeeperErrorCode = NoAuth for /orders`;
+const denied = (cursor = ''): Files =>
+  client(request('10:02:20'), request('10:02:22', cursor), request('10:02:24'));
+
+table("around a client's failed requests, the finding", findingAt, [
+  [
+    'is those on their line, beside an outage',
+    { files: { ...withFreshOutage(), ...denied('<|>') } },
+    'occurrence auth/client-no-permission from 10:02:20; listed as the problem of 10:02:20; also disk/full',
+  ],
+  [
+    'is those for a program on its host, beside an outage',
+    fromProgram({ ...withFreshOutage(), ...denied() }, '10:02:25', 'shop1'),
+    'occurrence auth/client-no-permission from 10:02:20; listed as the problem of 10:02:20; also disk/full',
+  ],
+  [
+    'is the outage for another host',
+    fromProgram({ ...withFreshOutage(), ...denied() }, '10:02:25'),
+    'incident disk/full from 10:02:15; also auth/client-no-permission',
+  ],
+]);

@@ -176,6 +176,37 @@ No samples | 10:00:00–10:00:58, 10:01:01–10:01:10`,
   ],
 ]);
 
+const LISTENER = socket('*:22', '*:*', totals(0)).replace('h*', 'h1');
+
+table("an endpoint's hover knows the host of an export", rowsAbout(LEARNER, /^At 10\.0\.0\.1/), [
+  [
+    'by any of its sockets',
+    { ...atLeader(totals(0)), 'zk-1/tcpmon.txt': LISTENER + OTHER_SOCKET },
+    'At 10.0.0.1 | socket not found in zk-1/tcpmon.txt',
+  ],
+  [
+    'not by the peer of a socket',
+    {
+      ...atLeader(totals(0)),
+      'zk-1/tcpmon.txt': LISTENER + socket('10.0.9.9:5000', '10.0.0.1:22', totals(0)),
+    },
+    'At 10.0.0.1 | no tcpmon export from this host covers this time',
+  ],
+]);
+
+table("an endpoint's hover reads", rowsAbout(LEARNER, /^At 10\.0\.0\.3/), [
+  [
+    'the first second of its window',
+    atLeader({ [-60]: 'Cwnd=1' }),
+    'At 10.0.0.3 | cwnd 1, sampled at 10:00:00 (1 min earlier)',
+  ],
+  [
+    'the last second of its window',
+    atLeader({ 10: 'Cwnd=1' }),
+    'At 10.0.0.3 | cwnd 1, at 10:01:10 (10 s later)',
+  ],
+]);
+
 table("an endpoint's hover tells the ends on one host apart", rowsAbout('127.0.0.1:4000', /^At|loopback/), [
   [
     'by their ports',

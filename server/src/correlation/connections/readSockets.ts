@@ -13,12 +13,12 @@ import type { Dialect } from '../../log/format.ts';
 import { type Instant, type Interval, stamp as stampOf } from '../../log/instant.ts';
 import { portPattern } from '../../log/ports.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
-import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
+import { blocksWhere, sortByDistance } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { isPrinted } from '../../reading/source/printedText.ts';
 import { linesWith } from '../../reading/text/lines.ts';
-import { MAX_BUSY_MS, type TaskControl } from '../../reading/yielder.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 
 /** The limit on connections read for one endpoint. A client port may have thousands. */
 const MAX_SERIES = 200;
@@ -48,7 +48,8 @@ export async function readSockets(
   control: TaskControl = {},
 ): Promise<MeasuredSockets | undefined> {
   const { dialect } = log;
-  if (!dialect.connections?.reader) return undefined;
+  const newParser = dialect.connections?.reader;
+  if (!newParser) return undefined;
   const timeIndex = await log.timeIndex(control);
   const toSecond = (moment: Instant): number => Math.floor(clock.toStamp(moment) / SECOND_MS);
   const from = toSecond(query.window.from);
@@ -57,10 +58,7 @@ export async function readSockets(
   const toStamp = to * SECOND_MS + SECOND_MS - 1;
   const blocks = [...blocksWhere(timeIndex, (min, max) => min <= toStamp && max >= fromStamp)];
   if (blocks.length === 0) return undefined;
-  const pivot = clock.toStamp(query.at);
-  const distance = (block: number): number =>
-    Math.max(0, (timeIndex.min[block] ?? 0) - pivot, pivot - (timeIndex.max[block] ?? 0));
-  const reader = new SocketReader(dialect, timeIndex, query, { from, to });
+  const reader = new SocketReader(dialect, newParser, timeIndex, query, { from, to });
   await log.read(async (source) => {
     // The higher port is usually the client's, which few sockets have.
     const port = portPattern([Math.max(query.end.port, query.peer?.port ?? 0)]);
@@ -68,16 +66,23 @@ export async function readSockets(
       (isPrinted(source) && blocks.length > MAX_UNFILTERED_BLOCKS
         ? await source.withAddress?.(blocks, port)
         : undefined) ?? blocks;
-    wanted.sort((a, b) => distance(a) - distance(b) || a - b);
-    await reader.readAll(source, wanted, control);
+    await reader.readAll(
+      source,
+      sortByDistance(timeIndex, wanted, clock.toStamp(query.at)),
+      new Yielder(control),
+    );
   });
   const secondToInstant = (second: number): Instant => clock.toInstant(stampOf(second * SECOND_MS));
   return reader.result(secondToInstant);
 }
 
+/** Starts a parser, which may keep state from one line to the next. */
+type NewParser = () => (line: string) => SocketSample | undefined;
+
 /** Collects the measurements from the blocks of one log. */
 class SocketReader {
   readonly #dialect: Dialect;
+  readonly #newParser: NewParser;
   readonly #timeIndex: TimeIndex;
   readonly #end: Endpoint;
   readonly #peer: Endpoint | undefined;
@@ -93,15 +98,16 @@ class SocketReader {
   readonly #unread = new Set<number>();
   readonly #hosts = new Set<string>();
   #hostBlocks = 0;
-  #lastYieldAt = performance.now();
 
   constructor(
     dialect: Dialect,
+    newParser: NewParser,
     timeIndex: TimeIndex,
     { end, peer }: Pick<SocketQuery, 'end' | 'peer'>,
     span: { from: number; to: number },
   ) {
     this.#dialect = dialect;
+    this.#newParser = newParser;
     this.#timeIndex = timeIndex;
     this.#end = end;
     this.#peer = peer;
@@ -110,7 +116,7 @@ class SocketReader {
     this.#hostNeedles = printedHost(end.host).map((spelling) => encoder.encode(spelling));
   }
 
-  async readAll(source: ByteSource, blocks: readonly number[], control: TaskControl): Promise<void> {
+  async readAll(source: ByteSource, blocks: readonly number[], yielder: Yielder): Promise<void> {
     let remaining = MAX_BYTES;
     for (const block of blocks) {
       const offset = this.#timeIndex.offsets[block] ?? 0;
@@ -124,16 +130,9 @@ class SocketReader {
       const blockBytes = bytes.subarray(0, await source.read(bytes, offset));
       this.#readSamples(blockBytes);
       this.#findHost(blockBytes);
-      await this.#findExportedSeconds(blockBytes, block, control);
-      await this.#yieldIfDue(control);
+      await this.#findExportedSeconds(blockBytes, block, yielder);
+      await yielder.yieldIfDue();
     }
-  }
-
-  async #yieldIfDue(control: TaskControl): Promise<void> {
-    if (performance.now() - this.#lastYieldAt < MAX_BUSY_MS) return;
-    await new Promise((resolve) => setImmediate(resolve));
-    control.signal?.throwIfAborted();
-    this.#lastYieldAt = performance.now();
   }
 
   *#secondsOf(block: number): Generator<number> {
@@ -147,8 +146,7 @@ class SocketReader {
 
   /** Reads the samples on the lines that contain the endpoint's address. */
   #readSamples(bytes: Uint8Array): void {
-    const parseSample = this.#dialect.connections?.reader?.();
-    if (!parseSample) return;
+    const parseSample = this.#newParser();
     const lines = linesWith(bytes, this.#needles);
     lines.forEach(({ start, end }, index) => {
       let sample = parseSample(decoder.decode(bytes.subarray(start, end)));
@@ -196,20 +194,19 @@ class SocketReader {
     const { host } = this.#end;
     if (this.#hosts.has(host) || this.#hostBlocks >= MAX_HOST_BLOCKS) return;
     this.#hostBlocks++;
-    const parseSample = this.#dialect.connections?.reader?.();
+    const parseSample = this.#newParser();
     for (const { start, end } of linesWith(bytes, this.#hostNeedles)) {
-      const local = parseSample?.(decoder.decode(bytes.subarray(start, end)))?.local;
+      const local = parseSample(decoder.decode(bytes.subarray(start, end)))?.local;
       if (local) this.#hosts.add(local.host);
     }
   }
 
   /** Checks whether the log has samples of other sockets in the seconds that lack this connection. */
-  async #findExportedSeconds(bytes: Uint8Array, block: number, control: TaskControl): Promise<void> {
+  async #findExportedSeconds(bytes: Uint8Array, block: number, yielder: Yielder): Promise<void> {
     const uncheckedSeconds = new Set(
       [...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)),
     );
-    const parseSample = this.#dialect.connections?.reader?.();
-    if (uncheckedSeconds.size === 0 || !parseSample) return;
+    const parseSample = this.#newParser();
     const finder = this.#dialect.headerFinder(this.#timeIndex.lines[block]);
     for (let start = 0, count = 0; start < bytes.length && uncheckedSeconds.size > 0; count++) {
       const lineFeed = bytes.indexOf(LF, start);
@@ -224,7 +221,7 @@ class SocketReader {
         }
       }
       start = end + 1;
-      if (count % 256 === 255) await this.#yieldIfDue(control);
+      if (count % 256 === 255) await yielder.yieldIfDue();
     }
   }
 
