@@ -1,5 +1,5 @@
 // `npm run mutate`: see test/README.md.
-import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { chmodSync, existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join, relative, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -78,6 +78,8 @@ async function main(): Promise<void> {
   // The bundles must be in the project, to find the packages that are not bundled.
   const bundles = join(root, 'dist-test', `mutate-${process.pid}`);
   const temporary = mkdtempSync(join(tmpdir(), 'log-lens-mutate-'));
+  // As root, some tests read their files as another user.
+  chmodSync(temporary, 0o755);
   process.once('SIGINT', () => process.exit(130));
   process.once('exit', () => {
     for (const folder of [bundles, temporary])

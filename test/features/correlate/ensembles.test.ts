@@ -2,7 +2,7 @@
 import { gcLogUntil } from '../../support/clientLogs.ts';
 import { correlateIn, type Question } from '../../support/correlateIn.ts';
 import { ensemble } from '../../support/diagnosis.ts';
-import { leaderFails, twoEnsembles } from '../../support/faults.ts';
+import { followerPauses, leaderFails, twoEnsembles } from '../../support/faults.ts';
 import { table } from '../../support/table.ts';
 
 const firstWord = (text: string): string => text.split(' ')[0]!;
@@ -54,5 +54,19 @@ pauses: server
 GC logs: prod/zk-1/gc.log
 logs: prod/zk-1 following, prod/zk-1/gc.log following, prod/zk-3 leading
 open: test/zk-1/zookeeper.log no-time belongs to another ensemble (test)`,
+  ],
+]);
+
+async function verdictIn(question: Question): Promise<string> {
+  const { statements } = (await correlateIn(question)).answer.incident!.verdict!;
+  return `${statements.filter((text) => text.startsWith('prod')).length} named, ${statements.length > 1 ? 'among several' : 'alone'}`;
+}
+
+table('the verdict names its ensemble', verdictIn, [
+  ['once', { files: twoEnsembles(followerPauses, ensemble()), time: '10:01:55' }, '1 named, among several'],
+  [
+    'of the first, if both have a finding',
+    { files: twoEnsembles(followerPauses, leaderFails), time: '10:02:01' },
+    '1 named, among several',
   ],
 ]);

@@ -223,3 +223,20 @@ table("a client's GC log has a verdict", gcLogsOf, [
     'shop1/orders/gc.log',
   ],
 ]);
+
+async function besideProbes(lines: string[]): Promise<string> {
+  const { answer } = await correlateIn({
+    files: ensemble({ 1: ['10:02:00 WARN Plugin: <|>odd'], 2: lines }),
+  });
+  const { marked, routine } = answer.logs.find(({ node }) => node === 'zk-2')!;
+  return `${marked?.text.split(' ')[0]}${routine ? ', past routine' : ''}`;
+}
+
+table('the nearest record that is no probe is marked', besideProbes, [
+  [
+    'on either side',
+    ['10:01:56 INFO Plugin: far', runs('10:02:00'), '10:02:01 INFO Plugin: near'],
+    'near, past routine',
+  ],
+  ['as it is, if the probes are further away', ['10:02:00 INFO Plugin: near', runs('10:02:01')], 'near'],
+]);

@@ -2,6 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import { correlate } from '../../../server/src/features/correlate/correlate.ts';
 import { withLineOnDisk } from '../../../server/src/features/correlate/lineOnDisk.ts';
+import type { LineSource } from '../../../server/src/features/document/lineSource.ts';
 import type { CorrelateParams } from '../../../server/src/protocol/correlation.ts';
 import { correlateIn, type Question } from '../../support/correlateIn.ts';
 import { ensemble, runs, serverLog } from '../../support/diagnosis.ts';
@@ -153,4 +154,20 @@ table('a line whose file has changed on disk', lineOnDisk, [
     [2, runs('10:00:00'), runs('10:02:00')],
     'CannotAnswer: zk-1/zookeeper.log has changed on disk, and line 2 is no longer the line shown in the editor. Reload the file and try again, or correlate around a time.',
   ],
+]);
+
+/** Asks about a line of a file whose log has been replaced on disk. `shown` is the text in the editor. */
+async function lineIn([name, line, shown]: [string, number, string?]): Promise<string> {
+  const folder = new LogFolder({ [LOG]: serverLog(1, ...EARLIER), 'notes.txt': 'Nothing yet.\n' });
+  const snapshot = await createWorkspace(folder).snapshot();
+  const params = { uri: name.includes(':') ? name : folder.uri(name), line };
+  const open = (): LineSource | undefined => (shown === undefined ? undefined : lineSource(shown));
+  return withLineOnDisk(snapshot, open, params).then((kept) => `line ${kept.line}`, messageOf);
+}
+
+table('a line is not looked for on disk', lineIn, [
+  ['if its file is not open', [LOG, 1], 'line 1'],
+  ['if the editor does not have it', [LOG, 9, IN_EDITOR], 'line 9'],
+  ['if it is in no log', ['notes.txt', 1, IN_EDITOR], 'line 1'],
+  ['if it was never saved', ['untitled:1', 1, IN_EDITOR], 'line 1'],
 ]);

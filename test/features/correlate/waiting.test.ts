@@ -1,4 +1,6 @@
 // What a correlation waits for, and what it leaves for later in a large folder.
+import assert from 'node:assert/strict';
+import { it } from 'node:test';
 import { correlate } from '../../../server/src/features/correlate/correlate.ts';
 import {
   finishCorrelation,
@@ -7,7 +9,7 @@ import {
 import { hasOrdinarySize } from '../../../server/src/features/correlate/folderSize.ts';
 import { needsSessionSearch } from '../../../server/src/features/correlate/namedSession.ts';
 import { prepareCorrelation } from '../../../server/src/features/correlate/rowsBefore.ts';
-import type { PivotHit } from '../../../server/src/protocol/correlation.ts';
+import type { Correlation, PivotHit } from '../../../server/src/protocol/correlation.ts';
 import type { Snapshot } from '../../../server/src/workspace/snapshot.ts';
 import { FIRST_SESSION } from '../../support/clientLogs.ts';
 import { leaderFails } from '../../support/faults.ts';
@@ -83,3 +85,13 @@ table('an answer has', partsOf, [
   ['only its marks, if it waits for nothing', [{ waitsFor: 'nothing', before: true }, false], 'marks'],
   ['its finding without waiting, once that is known', [{ waitsFor: 'nothing' }, true], 'marks, finding'],
 ]);
+
+it('an answer about a chosen finding has that one, and not that of its moment', async () => {
+  const folder = new LogFolder(leaderFails);
+  const snapshot = await createWorkspace(folder).snapshot();
+  const around = (time: string): Promise<Correlation> =>
+    correlate(snapshot, { time: `2026-03-02 ${time}`, provisional: false });
+  const { incident: finding } = await finishCorrelation(await around('10:02:05'), snapshot);
+  const { incident } = await finishCorrelation(await around('10:04:30'), snapshot, { finding });
+  assert.equal(incident?.cause.id, 'disk/full');
+});

@@ -16,7 +16,8 @@ const failure = (frames: number): string =>
 /** Counts the records, and gives the lines of the warnings. */
 async function recordsIn(text: string): Promise<string> {
   const records = [];
-  for await (const batch of recordsInDocument(lineSource(text.trimEnd()), dialect)) records.push(...batch);
+  for await (const batch of recordsInDocument(lineSource(text.trimEnd()), dialect))
+    records.push(...batch.map((record) => ({ ...record })));
   const warnings = records
     .filter(({ level }) => level === 'WARN')
     .map(({ line, endLine }) => `${line}-${endLine}`);

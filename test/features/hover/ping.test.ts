@@ -1,5 +1,5 @@
 // Whose GC log the hover on a slow ping reads.
-import { type Files, runs, serverLog } from '../../support/diagnosis.ts';
+import { type Files, runs, serverLog, starts } from '../../support/diagnosis.ts';
 import { hoverIn } from '../../support/hoverIn.ts';
 import { table } from '../../support/table.ts';
 
@@ -44,4 +44,26 @@ table('a slow ping', titleOf, [
     'Ping took 468 ms · covered by a GC pause',
   ],
   ['in notes has no pause of another', quoting(2), 'Ping took 468 ms · no GC data for this time'],
+]);
+
+const twoServers = (myid: number): Files => ({
+  'zk-1/zookeeper.log': serverLog(1, starts('10:00:00')) + ping(myid) + serverLog(1, runs('10:02:00')),
+  'zk-1/gc.log': GC_LOG,
+  ...logOf(2),
+});
+
+table("in a server's log, a slow ping", titleOf, [
+  ["has that server's pause", twoServers(1), 'Ping took 468 ms · covered by a GC pause'],
+  [
+    'has it also without a myid',
+    {
+      ...twoServers(1),
+      'zk-1/zookeeper.log': twoServers(1)['zk-1/zookeeper.log']!.replace(
+        /QuorumPeer\[myid=1\]\S+:Follower/,
+        'main:Follower',
+      ),
+    },
+    'Ping took 468 ms · covered by a GC pause',
+  ],
+  ['does not if it names another server', twoServers(2), 'Ping took 468 ms · no GC data for this time'],
 ]);
