@@ -240,6 +240,17 @@ it("a filter that names a log by all of logcli's labels selects its lines", asyn
   assert.equal(rows.length, 4);
 });
 
+it("a setting that names a log by all of logcli's labels applies to that log alone", async () => {
+  const logs = [
+    ...serversOf(serversWithSessions()),
+    logOf('zk-2', 'kafka', kafkaLog(javaConnects('10:01:00'))),
+  ];
+  const files = { 'logcli.txt': PLATFORMS['logcli.txt'](eventsOf(logs)) };
+  const answer = await run(files, 'clocks', '--offset', 'zookeeper.log zk-2=5s', '--no-clock-correction');
+  assert.match(answer, /2 · zk-2 [^·]*\+5\.000 s is subtracted/);
+  assert.equal(answer.match(/clock corrected by/g)?.length, 1);
+});
+
 it('--at takes a line of a compressed file that several logs share', async () => {
   const line = RESTARTS.findIndex(({ text }) => text.includes('LEADING'));
   const answer = await run(

@@ -133,11 +133,20 @@ export function settingOfLog<Value>(
   const exact = settings.filter(({ pattern }) => !pattern.includes('*'));
   const filePath = file.path ?? file.uri;
   return (
+    exact.findLast(({ pattern }) => listsLabelsOf(pattern, log)) ??
     settingFor(exact, hostPathOf(log), undefined) ??
     settingFor(exact, filePath, undefined) ??
     (own?.pattern === '*' ? undefined : own) ??
     settingFor(settings, filePath, undefined)
   );
+}
+
+/** Whether a key names a log by its labels, as 1.7 and earlier named those of logcli: `server.out zk1`. */
+function listsLabelsOf(key: string, { stated }: NamedFile): boolean {
+  if (!stated?.host || !key.includes(' ')) return false;
+  const words = key.split(/[ /]/);
+  const program = stated.file?.split('/').at(-1) ?? stated.program;
+  return words.includes(stated.host) && (program === undefined || words.includes(program));
 }
 
 /** Returns the server that the user assigned a file to. The editor names a file in an archive by its URI. */
