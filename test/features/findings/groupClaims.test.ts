@@ -11,7 +11,7 @@ import {
   serverLog,
   starts,
 } from '../../support/diagnosis.ts';
-import { dropsOut, logsWith, timeAt } from '../../support/recurringDropouts.ts';
+import { dropsOut, logsWith, syslog, timeAt } from '../../support/recurringDropouts.ts';
 
 const firstWords = async (files: Files): Promise<string> => (await diagnose(files)).summary[0]?.words ?? '';
 
@@ -28,6 +28,37 @@ const losesLeader = (time: string, exception = 'java.io.EOFException'): string =
 /** Server 1 notices 5 s late that the leader dropped it, and then logs `lines`. */
 const stalled = (...lines: readonly string[]): Files =>
   ensemble({ 1: [losesLeader('10:01:15'), ...lines], 3: [dropsLearner('10:01:10', 1)] });
+
+describe('repeated stalls in fsync', () => {
+  const times = [300, 900, 1_300];
+  const stalls = (at: number): string[] => [
+    runs(timeAt(at - 8)),
+    runs(timeAt(at - 4)),
+    losesLeader(timeAt(at)),
+    fsync(at + 1, 14_000),
+    follows(timeAt(at + 2)),
+  ];
+  const drops = times.map((at) => dropsLearner(timeAt(at - 1), 1));
+  const logs = {
+    ...logsWith(times.flatMap(stalls), 3_600),
+    'zk-3/zookeeper.log': serverLog(3, starts(timeAt(0)), leads(timeAt(2)), ...drops, runs(timeAt(3_600))),
+    'zk-1/zoo.cfg': 'tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\n',
+  };
+  const fixWithJobAt = async (jobTimes: readonly number[]): Promise<string> => {
+    const jobs = jobTimes.map((at) => [at - 14, 'CRON[7]: (root) CMD (/opt/ops/backup)'] as const);
+    const { recurrences } = await diagnose({ ...logs, 'zk-1/messages': syslog(jobs) });
+    return recurrences[0]?.cause.fix ?? '';
+  };
+
+  it('begin with the job that ran before each, and do not ask to look for one', async () => {
+    const fix = await fixWithJobAt(times);
+    assert.match(fix, /^Check what “cron: \/opt\/ops\/backup” does\. It ran before each of them\./);
+    assert.doesNotMatch(fix, /such as a job/);
+  });
+
+  it('ask to look for a job if none ran before each', async () =>
+    assert.match(await fixWithJobAt([300]), /^Check what else uses the disk.*such as a job/));
+});
 
 describe('slow fsyncs between unexplained dropouts', () => {
   const lines = [300, 900, 1_300, 2_400].flatMap((at) => [

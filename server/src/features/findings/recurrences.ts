@@ -22,6 +22,7 @@ import type {
   ServerName,
   Step,
 } from '../../protocol/incidents.ts';
+import { quoteLog } from '../../protocol/quoteLog.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -175,11 +176,32 @@ const withSteps = (cause: IncidentCause, steps: Step[]): IncidentCause => ({
   fix: sentences(...steps.map(({ words }) => words)),
 });
 
-/** Begins the steps with the check of an action that fits the fault, if it came before the first occurrence. */
-function withFirstCheck(cause: IncidentCause, [first]: readonly Incident[]): IncidentCause {
-  const checks = first?.cause.steps?.filter(({ checksAction }) => checksAction) ?? [];
-  return checks.length > 0 && cause.steps ? withSteps(cause, withChecksFirst(checks, cause.steps)) : cause;
+/**
+ * Begins the steps with the check of an action that fits the fault, if it came before the first occurrence. An action
+ * before every occurrence replaces the step that looks for one.
+ */
+function withFirstCheck(cause: IncidentCause, occurrences: readonly Incident[]): IncidentCause {
+  const { steps } = cause;
+  if (!steps) return cause;
+  const checks = occurrences[0]?.cause.steps?.filter(({ checksAction }) => checksAction) ?? [];
+  if (checks.length > 0) return withSteps(cause, withChecksFirst(checks, steps));
+  const action = actionBeforeEach(occurrences);
+  const search = steps.find(({ asksWhatRan, linkToUnusual }) => asksWhatRan && linkToUnusual);
+  if (!action || !search) return cause;
+  return withSteps(cause, [checkOfRepeated(quoteLog(action)), ...steps.filter((step) => step !== search)]);
 }
+
+/** Returns the action that came just before every occurrence, or an empty text. */
+function actionBeforeEach(occurrences: readonly Incident[]): string {
+  const actions = occurrences.map(({ precededBy: [action] = [] }) =>
+    shortMessage(action?.lines[0]?.text ?? ''),
+  );
+  return only([...new Set(actions)]) ?? '';
+}
+
+const checkOfRepeated = (action: string): Step => ({
+  words: t('Check what {0} does. It ran before each of them.', action),
+});
 
 /** Counts the unexplained dropouts that a server logged as the leader. Either end of the link may be at fault. */
 const countDroppedBy = ({ node }: ServerName, incidents: ClusterIncidents['serverIncidents']): number =>
@@ -261,14 +283,11 @@ async function followFindings(
     return withSteps(cause, [{ ...check, words: sentences(condition?.words, check.words) }, ...immediate]);
   if (!subject) return withRecordingStep(withSteps(cause, remaining), occurrences, cluster);
   // The steps for a measured fault rest on evidence. Only an action before every repeat is more than a coincidence.
-  if (isNetworkFault(cause) && cause.certainty === 'proven') {
-    const actions = occurrences.map(({ precededBy: [action] = [] }) =>
-      shortMessage(action?.lines[0]?.text ?? ''),
+  if (isNetworkFault(cause) && cause.certainty === 'proven')
+    return withSteps(
+      cause,
+      actionBeforeEach(occurrences) ? [checkOfRepeated(subject), ...immediate] : immediate,
     );
-    const words =
-      only([...new Set(actions)]) && t('Check what {0} does. It ran before each of them.', subject);
-    return withSteps(cause, words ? [{ words }, ...immediate] : immediate);
-  }
   const words = t(
     '{0} came shortly before, so start there. Find what triggers it, and see whether the incidents stop without it.',
     subject,
