@@ -57,9 +57,9 @@ export function formatNameList(all: readonly string[], max = Infinity): string {
   return /^[\w[]/.test(last) ? t('{0} and {1}', others, last) : t('{others} and {last}', { others, last });
 }
 
-/** Capitalises a list of servers for the start of a sentence. A host name is left unchanged. */
+/** Capitalises a list of servers or clients for the start of a sentence. A host name is left unchanged. */
 export const capitalised = (names: string): string =>
-  names.replace(/^(?:servers?|a|the)(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
+  names.replace(/^(?:servers?|client at|a|the)(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 
 /** Formats an instant in the time zone of a server's log. */
 export const formatServerTime = ({ logs }: Server, at: Instant): string =>

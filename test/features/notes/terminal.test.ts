@@ -71,6 +71,17 @@ describe('Markdown notes in the terminal', () => {
     assert.deepEqual(incidents, []);
   });
 
+  it('name a client in the layout of a server, whose connection was lost just before the dropout', async () => {
+    const timedOut =
+      '2024-03-05T09:15:09,100 [myid:] - WARN  [main-SendThread(10.7.0.12:2181):ClientCnxn$SendThread@1190] - Client session timed out, have not heard from server in 4002ms for sessionid 0x2001776d0d90001';
+    const notes = ['On the follower:', '', LOST_LEADER, '', 'In the shell:', '', timedOut].join('\n');
+    const { out } = await runCli(['incidents', 'notes.md'], {
+      cwd: new LogFolder({ 'notes.md': notes }).path,
+    });
+    assert.match(out, /^1 incident · 1 server /);
+    assert.match(out.replaceAll(/\s+/g, ' '), / Client at line 7 lost its connection\./);
+  });
+
   it('are reported as ignored if server logs are passed too', async () => {
     const [, warnings] = await incidentsIn(
       { 'notes.md': NOTES, 'zookeeper.log': QUIET_LOG },

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { mayBeNetworkFault } from '../../diagnosis/traits.ts';
-import { formatNameList } from '../../facts/names.ts';
+import { capitalised, formatNameList } from '../../facts/names.ts';
 import { compareNames } from '../../facts/pauses/gcNodes.ts';
 import { type ClientLog, clientsOf, isUnnamedClient } from '../../facts/sessions/clientLogs.ts';
 import { complaintsOutsideEpisodes } from '../../facts/sessions/complaints.ts';
@@ -81,13 +81,11 @@ export async function withAffectedClients(
   );
   const losses = disruptions.flatMap((disruption) => {
     const { client, outcome } = disruption;
-    if (!client || isUnnamedClient(client) || client.log.quoted) return [];
+    if (!client || (isUnnamedClient(client) && !client.log.quoted)) return [];
     const { name, programName } = client;
     const loss = { name, ...(programName && { programName }), lostSession: outcome === 'expired' };
     const lostAt = disruption.events[0]?.at ?? disruption.from;
-    const behind = unlisted.has(disruption)
-      ? incidents.filter((incident) => incident.from <= lostAt && isDuring(lostAt, incident)).slice(-1)
-      : incidentsOf(disruption);
+    const behind = unlisted.has(disruption) ? incidentAround(lostAt, incidents) : incidentsOf(disruption);
     return behind.map((incident) => ({ incident, loss }));
   });
   const byIncident = listsBy(losses, ({ incident }) => incident);
@@ -145,6 +143,13 @@ const REACTION_MARGIN_MS = 15_000;
 const isDuring = (at: number, { from, to }: Incident): boolean =>
   from - REACTION_MARGIN_MS <= at && at <= to + REACTION_MARGIN_MS;
 
+/** Finds the last incident that had begun at a time, or else one that the servers noticed only just after it. */
+function incidentAround(at: number, incidents: readonly Incident[]): Incident[] {
+  const around = incidents.filter((incident) => isDuring(at, incident));
+  const found = around.findLast(({ from }) => from <= at) ?? around[0];
+  return found ? [found] : [];
+}
+
 /** Finds what a program did when only its own lines report a lost connection during an incident. */
 function reactionsWithoutDisruptions(
   client: ClientLog,
@@ -190,10 +195,8 @@ function lossText(clients: readonly AffectedClient[], isExpired: boolean): strin
     return isExpired
       ? t('{0} lost its session on {1} hosts.', program, clients.length)
       : t('{0} lost its connection on {1} hosts.', program, clients.length);
-  const list = formatNameList(
-    clients.map(({ name }) => name),
-    MAX_NAMES,
-  );
+  const names = clients.map(({ name }) => name);
+  const list = capitalised(formatNameList(names, MAX_NAMES));
   if (isExpired)
     return clients.length === 1 ? t('{0} lost its session.', list) : t('{0} lost their sessions.', list);
   return clients.length === 1 ? t('{0} lost its connection.', list) : t('{0} lost their connections.', list);

@@ -1,6 +1,7 @@
 import { only } from '../../log/listsBy.ts';
 import { clientReader } from '../clients/reader.ts';
 import { myidOn } from '../detect.ts';
+import { readLine } from '../tolerant/readLine.ts';
 import { zookeeper } from '../zookeeper/index.ts';
 import { hasClientLines, type QuotedLog } from './quotedLogs.ts';
 import { recordsOf } from './writers.ts';
@@ -45,8 +46,14 @@ export function withOwners(byExcerpt: readonly (readonly QuotedLog[])[], isUnbro
 }
 
 function writerOf({ recognition: { format, standIn }, lines }: QuotedLog): OwnedLog['writer'] {
-  if ((standIn?.recognition.format ?? format) === zookeeper) return 'server';
+  if ((standIn?.recognition.format ?? format) === zookeeper) return isOnlyClient(lines) ? 'client' : 'server';
   return format.isGeneric && (standIn ?? hasClientLines(lines)) ? 'client' : 'other';
+}
+
+/** The command-line client logs in the layout of a server. */
+function isOnlyClient(lines: QuotedLog['lines']): boolean {
+  const headers = lines.map(({ text }) => readLine(text)).filter((line) => line.kind === 'header');
+  return headers.length > 0 && headers.every(({ header }) => header.writer === 'client');
 }
 
 const firstLineOf = ({ lines }: QuotedLog): number => lines[0]?.line ?? 0;
