@@ -26,6 +26,7 @@ const READABLE = [
   'ip6tables -I INPUT -s fd00:1a::c2/64 -j REJECT',
   'systemctl stop zookeeper hbase-regionserver postgresql@15-main rabbitmq-server rsyslog nftables haproxy',
   'systemctl restart NetworkManager firewalld dnsmasq kubelet chronyd systemd-timesyncd irqbalance krb5-kdc',
+  'systemctl set-property zookeeper CPUQuota=',
   'tc qdisc add dev enp0s3 root netem delay 300ms loss 20%',
   'kill -STOP 1234567',
   'rm -rf /var/lib/zookeeper/version-2/log.1a00000f3e /data/txnlog/* /mnt/zkdata',

@@ -36,7 +36,7 @@ const isPlainPart = (part: string): boolean =>
 
 /** Short options, those of the JVM, timestamps, IPv6 and MAC addresses, systemd's limits, and the names of ZooKeeper's data files. */
 const KNOWN_FORMS =
-  /^-(?:[a-zA-Z]{1,4}$|[a-zA-Z]\d{1,5}$|D(?=[a-z])|X(?:m[xsn]|ss)|XX:[+-]?Use\w{1,20}GC$)|\d{4}-\d\d-\d\dT[\d:.]{5,18}Z?|(?<![\w:])(?:[\da-f]{0,4}:){2,7}[\da-f]{0,4}(?!\w)|^(?:CPU|IO)(?:Quota|Weight|Shares)=\d{1,5}%?$|\b(?:log|snapshot)\.[\da-f]{1,16}\b/g;
+  /^-(?:[a-zA-Z]{1,4}$|[a-zA-Z]\d{1,5}$|D(?=[a-z])|X(?:m[xsn]|ss)|XX:[+-]?Use\w{1,20}GC$)|\d{4}-\d\d-\d\dT[\d:.]{5,18}Z?|(?<![\w:])(?:[\da-f]{0,4}:){2,7}[\da-f]{0,4}(?!\w)|^(?:CPU|IO)(?:Quota|Weight|Shares)=\d{0,5}%?$|\b(?:log|snapshot)\.[\da-f]{1,16}\b/g;
 const PUNCTUATION = /[-_./:=,@+*~|&;<>(){}[\]\\…]+|^[!#]$|(?<![a-zA-Z\d])[$^%]|[$%](?![a-zA-Z\d])/;
 
 /** Whether an argument consists only of words, numbers and the punctuation of options, paths and addresses. */
