@@ -5,7 +5,7 @@ import type { TestPath } from './testApi.mts';
 import type { Survey, Trace } from './testProcess.mts';
 
 /** Nearly every test reaches some code. A mutant is tried against this many, the nearest by imports. */
-const MAX_TESTS_PER_MUTANT = 150;
+const MAX_TESTS_PER_MUTANT = 1_000;
 /** A file whose setup takes longer is run as a whole, because each of its tests would repeat the setup. */
 const MAX_SETUP_MS = 50;
 const SURVEY_LIMIT_MS = 10 * 60_000;

@@ -9,7 +9,14 @@ import type { LogRow } from '../../server/src/protocol/logRows.ts';
 import { hbaseLog } from '../support/clientLogs.ts';
 import { correlateIn, type Question } from '../support/correlateIn.ts';
 import { ensemble, type Files, follows, serverLog, starts } from '../support/diagnosis.ts';
-import { leaderFails, withCursor } from '../support/faults.ts';
+import {
+  dropsFollower,
+  followerPauses,
+  leaderFails,
+  losesLeader,
+  withCursor,
+  zooCfg,
+} from '../support/faults.ts';
 import { pausedClient, sudo, syslog } from '../support/hostLogs.ts';
 import { table } from '../support/table.ts';
 
@@ -192,4 +199,96 @@ folded logs: shop1/orders/gc.log (listed above)`,
 table('a fold', (count: number) => `${moreLinesText(count)}, ${otherLogsText(count)}`, [
   ['of one', 1, '1 more line, 1 other log'],
   ['of two', 2, '2 more lines, 2 other logs'],
+]);
+
+const accepts = (myid: number): string =>
+  `10:00:02.100 INFO LearnerHandler: Follower sid: ${myid} : info : 10.0.0.${myid}:2888:3888:participant`;
+const leaderTimesOut = (time: string, myid: number): string[] => [
+  `${time}.000 ERROR LearnerHandler: Unexpected exception causing shutdown while sock still open\njava.net.SocketTimeoutException: Read timed out`,
+  dropsFollower(`${time}.001`, myid),
+];
+const bothTimeOut = {
+  ...ensemble({
+    1: [losesLeader('10:02:00.010', 'java.io.EOFException'), follows('10:02:04')],
+    2: [losesLeader('10:02:02.010', 'java.io.EOFException<|>'), follows('10:02:04')],
+    3: [accepts(1), accepts(2), ...leaderTimesOut('10:02:00', 1), ...leaderTimesOut('10:02:02', 2)],
+  }),
+  'zk-1/zoo.cfg': zooCfg(),
+};
+const slowDisk = (time: string): string =>
+  `${time} WARN FileTxnLog: fsync-ing the write ahead log in SyncThread:2 took 1200ms which will adversely effect operation latency.`;
+const oneEvent = ensemble({
+  1: [ODD],
+  2: [slowDisk('10:02:01'), '10:02:01.050 WARN RateLogger: Too many connections from /10.4.1.7 - max is 60'],
+});
+
+table('a line that adds nothing is folded:', layoutOf, [
+  [
+    "the leader's error about another follower",
+    { files: bothTimeOut },
+    `
+lines: zk-1:6 server 1, zk-2:9 server 2
+folded: zk-3:8
+servers: zk-1 (listed above), zk-3`,
+  ],
+  [
+    'in a small list, one that was logged together with another',
+    { files: oneEvent, room: 9 },
+    `
+lines: zk-2:7 server 2
+folded: zk-2:6
+servers: zk-2 (listed above), zk-3 (nothing logged)
+quiet: server 2, server 3`,
+  ],
+  [
+    'but not in a terminal',
+    { files: oneEvent },
+    `
+lines: zk-2:6 server 2, zk-2:7 server 2
+servers: zk-2 (listed above), zk-3 (nothing logged)
+quiet: server 2, server 3`,
+  ],
+]);
+
+table('the lines that a small list keeps', layoutOf, [
+  [
+    "are the cause's, and then another server's",
+    { files: leaderFails, time: '10:02:05', room: 3 },
+    `
+lines: zk-3:6 server 3, zk-2:6 server 2
+folded: zk-2:9
+servers: zk-1, zk-2 (listed above), zk-3 (listed above)
+quiet: server 2, server 3`,
+  ],
+  [
+    'have the cause, however far away',
+    { files: followerPauses, time: '10:02:05', room: 3 },
+    `
+lines: zk-1/gc.log:1 server 1, zk-3:7 server 3
+folded: zk-1:9
+servers: zk-1, zk-2 (nothing logged), zk-3 (nothing logged)
+quiet: server 2, server 3
+folded logs: zk-1/gc.log (listed above)`,
+  ],
+  [
+    'have no cause from a log that is not open',
+    { files: leaderFails, time: '10:02:05', scope: 'open', open: ['zk-1/zookeeper.log'] },
+    `
+lines: zk-1:6 server 1
+servers: zk-1 (listed above)`,
+  ],
+]);
+
+table('servers that logged near the line', layoutOf, [
+  [
+    'share no row, although their logs end before it',
+    {
+      files: {
+        ...odd,
+        ...follower(2, starts('10:00:00'), follows('10:00:02'), '10:01:58 INFO Plugin: last'),
+        ...follower(3, starts('10:00:00'), follows('10:00:02'), '10:01:59 INFO Plugin: last'),
+      },
+    },
+    'servers: zk-2, zk-3',
+  ],
 ]);

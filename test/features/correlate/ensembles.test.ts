@@ -1,8 +1,15 @@
 // A correlation in a folder with two ensembles.
-import { gcLogUntil } from '../../support/clientLogs.ts';
+import {
+  gcLogUntil,
+  javaConnects,
+  kafkaLog,
+  SECOND_SESSION,
+  serversWithSessions,
+} from '../../support/clientLogs.ts';
 import { correlateIn, type Question } from '../../support/correlateIn.ts';
-import { ensemble } from '../../support/diagnosis.ts';
+import { ensemble, type Files } from '../../support/diagnosis.ts';
 import { followerPauses, leaderFails, twoEnsembles } from '../../support/faults.ts';
+import { timesOut } from '../../support/hostLogs.ts';
 import { table } from '../../support/table.ts';
 
 const firstWord = (text: string): string => text.split(' ')[0]!;
@@ -68,5 +75,29 @@ table('the verdict names its ensemble', verdictIn, [
     'of the first, if both have a finding',
     { files: twoEnsembles(followerPauses, leaderFails), time: '10:02:01' },
     '1 named, among several',
+  ],
+]);
+
+const withClients = (lines: string[]): Files => ({
+  ...serversWithSessions(),
+  'shop1/orders/orders.log': kafkaLog(javaConnects('10:01:00'), ...lines, '10:30:00 Idle'),
+  'shop2/carts/carts.log': kafkaLog(javaConnects('10:03:00', SECOND_SESSION), '10:30:00 Idle'),
+});
+
+async function stateOfBoth(question: Question): Promise<string> {
+  const { writes, clients } = (await correlateIn(question)).answer.state!;
+  return `writes: ${writes}; ${clients ? `lost: ${clients.lost.join()}; others: ${clients.others.join()}` : 'no clients'}`;
+}
+
+table('the state of two ensembles', stateOfBoth, [
+  [
+    'has no clients without their logs',
+    { files: twoEnsembles(ensemble(), ensemble()), time: '10:04:00' },
+    'writes: yes; no clients',
+  ],
+  [
+    'has what the clients of one saw, after the server logs',
+    { files: twoEnsembles(withClients([timesOut('10:10:00', 4000)]), ensemble()), time: '10:10:00' },
+    'writes: unknown; lost: orders on shop1; others: carts on shop2',
   ],
 ]);

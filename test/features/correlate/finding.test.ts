@@ -5,6 +5,7 @@ import {
   hbaseLog,
   javaConnects,
   kafkaLog,
+  SECOND_SESSION,
   serversWithSessions,
 } from '../../support/clientLogs.ts';
 import { correlateIn, type Question } from '../../support/correlateIn.ts';
@@ -330,5 +331,156 @@ table("around a client's failed requests, the finding", findingAt, [
     'is the outage for another host',
     fromProgram({ ...withFreshOutage(), ...denied() }, '10:02:25'),
     'incident disk/full from 10:02:15; also auth/client-no-permission',
+  ],
+]);
+
+const ofSecond = (line: string): string => line.replaceAll(FIRST_SESSION, SECOND_SESSION);
+const twoClients = (second: string, cursor: 'first' | 'second'): Files => {
+  const loses = (time: string, hasCursor: boolean): string[] => [
+    timesOut(time, 4000) + (hasCursor ? '<|>' : ''),
+    reconnects(`${time.slice(0, -1)}5`),
+  ];
+  return {
+    ...serversWithSessions(),
+    ...client(...loses('10:04:00', cursor === 'first')),
+    'shop2/carts/carts.log': kafkaLog(
+      ...[javaConnects('10:03:00'), ...loses(second, cursor === 'second'), '10:30:00 Idle'].map(ofSecond),
+    ),
+  };
+};
+
+async function titleAt(question: Question): Promise<string> {
+  const { title, listedAs } = (await correlateIn(question)).answer.incident!;
+  return `${title}, listed from ${listedAs ? timeOf(listedAs.began) : 'nowhere'}`;
+}
+
+table("a client's lost connection", titleAt, [
+  [
+    'names another that was lost with it',
+    { files: twoClients('10:04:01', 'first') },
+    'No answer from the server · carts on shop2 and orders on shop1, listed from 10:03:56',
+  ],
+  [
+    'does so from either side',
+    { files: twoClients('10:04:01', 'second') },
+    'No answer from the server · carts on shop2 and orders on shop1, listed from 10:03:56',
+  ],
+  [
+    'names none that was lost before',
+    { files: twoClients('10:03:30', 'first') },
+    'No answer from the server · orders on shop1, listed from 10:03:56',
+  ],
+  [
+    'names none that was lost later',
+    { files: twoClients('10:03:30', 'second') },
+    'No answer from the server · carts on shop2, listed from 10:03:26',
+  ],
+]);
+
+const outForLong = serversWithSessions({ 2: [diskFull('10:01:05')] });
+const keepsRequesting = {
+  ...serversWithSessions(),
+  ...client(...['10:02:00', '10:02:40', '10:03:20', '10:04:00'].map((time) => request(time))),
+};
+
+table("while a client's requests keep failing, the finding", findingAt, [
+  [
+    'is none for another host',
+    fromProgram(keepsRequesting, '10:03:05'),
+    'none, the nearest is from 10:02:00',
+  ],
+  [
+    'is those for their own host',
+    fromProgram(keepsRequesting, '10:03:20', 'shop1'),
+    'occurrence auth/client-no-permission from 10:02:00; listed as the problem of 10:02:00',
+  ],
+  [
+    'is those at first, beside an old outage',
+    fromProgram({ ...outForLong, ...denied() }, '10:02:25'),
+    'occurrence auth/client-no-permission from 10:02:20; listed as the problem of 10:02:20; also disk/full',
+  ],
+]);
+
+const onServerHost = (files: Files): Files =>
+  Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace('shop1', 'zk-2'), text]));
+
+table("with a client on a server's host, the finding", findingAt, [
+  [
+    'for another program there is the outage',
+    fromProgram(onServerHost(pausedBesideOutage), '10:02:25', 'zk-2'),
+    'incident disk/full from 10:02:15; also client-gc/pause',
+  ],
+]);
+
+const twoProblems = (cursorAt: string): Question =>
+  fromProgram(ensemble({ 1: [refuses('10:02:04')], 2: slowDisk(0) }), cursorAt);
+
+table('between two problems, the finding', findingAt, [
+  [
+    'is the first, if that is nearer',
+    twoProblems('10:02:06'),
+    'occurrence connection-limit/per-host from 10:02:04; listed as the problem of 10:02:04; also disk/slow-fsync',
+  ],
+  [
+    'is the second, if that is nearer',
+    twoProblems('10:02:09'),
+    'occurrence disk/slow-fsync from 10:02:10; listed as the problem of 10:02:10; also connection-limit/per-host',
+  ],
+]);
+
+const pausedInOutage = {
+  ...pausedClient,
+  ...serversWithSessions({ 2: [diskFull('10:02:04'), starts('10:02:50'), follows('10:02:52')], 3: [expiry] }),
+};
+
+table('in an outage that did not cause an expiry, the finding', findingAt, [
+  [
+    "is the client's pause on the expiry",
+    { files: withCursor(pausedInOutage, 'zk-3/zookeeper.log', 'Expiring') },
+    'disruption client-gc/pause from 10:02:00; listed as the problem of 10:02:00; also disk/full',
+  ],
+  [
+    'is the outage on its own line',
+    { files: withCursor(pausedInOutage, 'zk-2/zookeeper.log', 'Severe') },
+    'incident disk/full from 10:02:04; also client-gc/pause',
+  ],
+]);
+
+const threeOutages = ensemble({
+  1: [
+    diskFull('10:01:00'),
+    starts('10:01:10'),
+    follows('10:01:12'),
+    diskFull('10:03:00'),
+    starts('10:03:10'),
+    follows('10:03:12'),
+  ],
+  2: [diskFull('10:02:00'), starts('10:02:10'), follows('10:02:12')],
+});
+
+table('among several outages, the finding', findingAt, [
+  [
+    'is the one that has just ended',
+    fromProgram(threeOutages, '10:02:20'),
+    'incident disk/full from 10:02:00',
+  ],
+  ['is the one about to begin', fromProgram(threeOutages, '10:01:55'), 'incident disk/full from 10:02:00'],
+]);
+
+const startsEmpty = serverLog(
+  0,
+  '10:00:00 INFO ZooKeeperServerMain: Starting server',
+  '10:00:00.100 INFO ZooKeeperServer: Server environment:zookeeper.version=3.5.6-c11b7e26, built on 10/08/2019 20:18 GMT',
+  '10:00:00.200 INFO NIOServerCnxnFactory: binding to port 0.0.0.0/0.0.0.0:2181',
+  '10:00:00.300 WARN FileTxnSnapLog: No snapshot found, but there are log entries. This should only be allowed during upgrading.',
+  refuses('10:00:02', '<|>'),
+  runs('10:05:00'),
+);
+
+table('just after data was lost, the finding', findingAt, [
+  [
+    'of another line warns of it',
+    { files: { 'zookeeper.log': startsEmpty } },
+    'occurrence connection-limit/per-host from 10:00:02; listed as the problem of 10:00:02; also data-damaged/logs-ignored; data lost',
   ],
 ]);

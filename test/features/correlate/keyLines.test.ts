@@ -270,3 +270,71 @@ table('the time of a line that an answer quotes', timeOfLine, [
   ['is that of evidence', [flooded, 'zk-1/zookeeper.log', 6], '2026-03-02T10:01:00.000Z'],
   ['is unknown for other lines', [flooded, 'zk-1/zoo.cfg', 2], 'none'],
 ]);
+
+async function gcVerdictsAt(question: Question): Promise<string> {
+  const { gc = [] } = (await correlateIn(question)).answer;
+  return gc.map(({ node, words }) => `${node}: ${words}`).join('\n');
+}
+
+const shortPauses = gcPause('10:00:10.000', 2) + gcPause('10:04:00.000', 2);
+
+table('a GC log without a pause', gcVerdictsAt, [
+  [
+    'rules out a freeze only if its server logged something',
+    beside({ 2: [runs('10:02:01')] }, { 'zk-2/gc.log': shortPauses, 'zk-3/gc.log': shortPauses }),
+    `
+zk-1: no GC log found for this server
+zk-2: no pause over 50 ms within ±5 s
+zk-3: no pause over 50 ms within ±5 s; the server logged too little to rule out a short freeze`,
+  ],
+]);
+
+const withoutRole = (gcLog: string): Question => ({
+  files: { 'zk-1/zookeeper.log': serverLog(1, ODD), 'zk-2/gc.log': gcLog },
+});
+
+table('of several pauses, the key lines', rankedLines, [
+  [
+    'have the one that covers the line, and not a longer one',
+    beside(
+      {},
+      {
+        'zk-2/gc.log':
+          gcPause('10:01:58.000', 2000) + gcPause('10:02:00.100', 600) + gcPause('10:02:03.000', 1500),
+      },
+    ),
+    '* −0.500 s zk-2/gc.log:2 #2 WARN server 2 paused for 0.6 s',
+  ],
+  [
+    'have one for each server',
+    beside(
+      {},
+      { 'zk-2/gc.log': gcPause('10:01:58.000', 2000), 'zk-3/gc.log': gcPause('10:02:03.000', 1500) },
+    ),
+    `
+* −4.000 s zk-2/gc.log:1 #2 ERROR server 2 paused for 2 s
+* +1.500 s zk-3/gc.log:1 #3 WARN server 3 paused for 1.5 s`,
+  ],
+  [
+    'have one of a whole second, also without a role',
+    withoutRole(gcPause('10:01:59.000', 1000)),
+    '* −2.000 s zk-2/gc.log:1 WARN zk-2 paused for 1 s',
+  ],
+]);
+
+table('of many troubles', rankedLines, [
+  [
+    'the five most important are key lines',
+    beside({
+      2: [fsync('10:01:57', 500), refuses('10:01:58'), hostPause('10:02:04', 1200)],
+      3: [fsync('10:01:56', 1500), refuses('10:02:01'), hostPause('10:02:03', 1100)],
+    }),
+    `
+* −2.000 s zk-2/zookeeper.log:7 #2 WARN server 2 refused clients (too many connections)
+* +1.900 s zk-3/zookeeper.log:8 #3 WARN server 3 paused or froze for 1.1 s
+* +2.800 s zk-2/zookeeper.log:8 #2 WARN server 2 paused or froze for 1.2 s
+* −4.000 s zk-3/zookeeper.log:6 #3 WARN fsync on server 3 took 1.5 s
+* −3.000 s zk-2/zookeeper.log:6 #2 WARN fsync on server 2 took 0.5 s
++1.000 s zk-3/zookeeper.log:7 #3 WARN server 3 refused clients (too many connections)`,
+  ],
+]);

@@ -240,3 +240,138 @@ table('the nearest record that is no probe is marked', besideProbes, [
   ],
   ['as it is, if the probes are further away', ['10:02:00 INFO Plugin: near', runs('10:02:01')], 'near'],
 ]);
+
+const closes = (time: string, myid: number): string =>
+  `${time} INFO LearnerHandler: Synchronously closing socket to learner ${myid}.`;
+const lostBy = (leader: string[], first: string[] = [], second: string[] = []): Question => ({
+  files: {
+    ...ensemble({ 1: first, 2: second, 3: [accepts(1), accepts(2), ...leader] }),
+    'zk-1/zoo.cfg': zooCfg(),
+  },
+});
+const dropsOut = (time: string, ...lines: string[]): string[] => [
+  losesLeader(`${time}.010`, 'java.io.EOFException'),
+  ...lines,
+  follows(`${time.slice(0, -1)}2`),
+];
+
+async function otherEndsOf(question: Question): Promise<string> {
+  const ends = (await marksOf(question)).split('\n').filter((mark) => mark.endsWith('other end'));
+  return (
+    ends
+      .map((mark) => mark.split(' ')[0])
+      .sort()
+      .join(' ') || 'none'
+  );
+}
+
+const beforeGoodbye = (line: string): Question =>
+  lostBy([`10:02:00 ${line}<|>`, dropsFollower('10:02:00.001', 1)], dropsOut('10:02:00'));
+
+table("the follower's loss is the other end of the leader's", otherEndsOf, [
+  [
+    'timeout for an ACK',
+    beforeGoodbye('WARN LearnerHandler: Closing connection to peer due to transaction timeout.'),
+    'zk-1/zookeeper.log:6',
+  ],
+  [
+    'failed write',
+    beforeGoodbye('ERROR LearnerHandler: Exception while sending packets in LearnerHandler'),
+    'zk-1/zookeeper.log:6',
+  ],
+  [
+    'closing of that socket, beside another',
+    lostBy(
+      [
+        `${closes('10:02:00', 1)}<|>`,
+        dropsFollower('10:02:00.001', 1),
+        closes('10:02:00.002', 2),
+        dropsFollower('10:02:00.003', 2),
+      ],
+      dropsOut('10:02:00'),
+      dropsOut('10:02:00'),
+    ),
+    'zk-1/zookeeper.log:6',
+  ],
+  [
+    'second goodbye to it within a minute',
+    lostBy(
+      [
+        dropsFollower('10:02:00', 1),
+        accepts(1).replace('10:00', '10:02'),
+        `${dropsFollower('10:02:30', 1).replace(':4000', ':4002')}<|>`,
+      ],
+      [...dropsOut('10:02:00'), ...dropsOut('10:02:30')],
+    ),
+    'zk-1/zookeeper.log:11',
+  ],
+]);
+
+const afterLoss = (line: string): Question =>
+  lostBy([dropsFollower('10:02:00', 1)], dropsOut('10:02:00', `10:02:00.020 ${line}<|>`));
+
+table("the leader's goodbye is the other end of the follower's", otherEndsOf, [
+  [
+    'failed write',
+    afterLoss('WARN SendAckRequestProcessor: Closing connection to leader, exception during packet send'),
+    'zk-3/zookeeper.log:8',
+  ],
+  [
+    'disconnection',
+    afterLoss(
+      'INFO Follower: Disconnected from leader (with address: /10.0.0.3:2888). Was connected for 118000ms. Sync state: true',
+    ),
+    'zk-3/zookeeper.log:8',
+  ],
+  ['shutdown', afterLoss('INFO Follower: shutdown Follower'), 'zk-3/zookeeper.log:8'],
+]);
+
+table('a lost connection is not the other end of', otherEndsOf, [
+  ['another warning at that time', afterLoss('WARN Plugin: odd'), 'none'],
+  [
+    'a timeout half a minute later',
+    lostBy(
+      [
+        dropsFollower('10:02:00', 1),
+        '10:02:30 WARN LearnerHandler: <|>Closing connection to peer due to transaction timeout.',
+      ],
+      dropsOut('10:02:00'),
+    ),
+    'none',
+  ],
+]);
+
+const fromWorker = (message: string): Question => ({
+  files: ensemble({
+    1: [`10:02:00 WARN QuorumCnxManager$SendWorker: <|>${message}`],
+    2: [broken('10:02:00.100', 1, 2)],
+  }),
+});
+
+table('a broken election connection is the other end of', otherEndsOf, [
+  [
+    'a vote that failed',
+    fromWorker('Exception when using channel: for id 2 my id = 1'),
+    'zk-2/zookeeper.log:6',
+  ],
+  [
+    'an interrupted sender',
+    fromWorker('Interrupting SendWorker thread from RecvWorker. sid: 2. myId: 1'),
+    'zk-2/zookeeper.log:6',
+  ],
+  ['a sender that ends', fromWorker('Send worker leaving thread id 2 my id = 1'), 'zk-2/zookeeper.log:6'],
+  ['no line that names no server', fromWorker('Send worker leaving thread'), 'none'],
+]);
+
+table('a pause is marked', marksOf, [
+  [
+    'however long before it ends',
+    {
+      files: {
+        ...ensemble({ 2: ['10:02:00 WARN Plugin: <|>odd'] }),
+        'zk-1/gc.log': gcLogUntil('10:03:30').replace('20000.000', '100000.000'),
+      },
+    },
+    'zk-1/gc.log:1 cause',
+  ],
+]);

@@ -395,3 +395,16 @@ table('Copy Evidence with a finding', ticketOf, [
 - old.zip: the zip directory is corrupt or truncated, so files may be missing`,
   ],
 ]);
+
+async function rowAbout([question, text]: [Question, string]): Promise<string> {
+  const rows = (await textAs('text')(question)).split('\n');
+  return rows.findLast((row) => row.includes(text))?.trim() ?? 'none';
+}
+
+table('a row in a terminal', rowAbout, [
+  [
+    'does not repeat the assumed time zone of the heading',
+    [{ files: odd({ 2: ['10:02:01 WARN Plugin: late'] }), settings: { zones: [] } }, 'late'],
+    'server 2  zk-2 · follower  +1.000 s  late  (zk-2/zookeeper.log:6)',
+  ],
+]);

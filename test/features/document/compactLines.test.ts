@@ -114,3 +114,17 @@ table('a line of a syslog keeps its process id', ofProcesses, [
   ['if two processes write in turn', [41, 42, 41], '10:00:01.250 … orders 41 … INFO Order 7 paid'],
   ['not after a restart', [41, 41, 42, 42, 42], '10:00:01.250 … orders … INFO Order 7 paid'],
 ]);
+
+table(
+  'a line of a syslog keeps its time',
+  (time: string) =>
+    drawnLast(
+      ['cron[7]: Started', 'sshd[8]: Accepted', 'kernel: Out of memory'].map(
+        (rest) => `${time} shop1 ${rest}`,
+      ),
+    ),
+  [
+    ['without a fraction', 'Mar  2 10:00:01', '10:00:01 … kernel: Out of memory'],
+    ['in seconds since 1970', '1772445601.250123', '1772445601.250 … kernel: Out of memory'],
+  ],
+);

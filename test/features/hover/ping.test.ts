@@ -67,3 +67,25 @@ table("in a server's log, a slow ping", titleOf, [
   ],
   ['does not if it names another server', twoServers(2), 'Ping took 468 ms · no GC data for this time'],
 ]);
+
+const pausedByMonitor = {
+  'zk-1/zookeeper.log':
+    ping(1) +
+    serverLog(
+      1,
+      '10:01:00.510 WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 1100ms',
+    ),
+};
+
+table(
+  'a pause that covers a slow ping',
+  async (settings: object) => (await hoverIn(pausedByMonitor, { settings })).split('\n')[0]!,
+  [
+    [
+      'is certain in a known time zone',
+      { zones: { '*': 'UTC' } },
+      'Ping took 468 ms · covered by a JVM pause',
+    ],
+    ['is probable in an assumed one', {}, 'Ping took 468 ms · probably covered by a JVM pause'],
+  ],
+);
