@@ -123,3 +123,28 @@ table("before the analysis, a follower's role", provisionalRole, [
     'unknown → starting +2.000 s → looking +2.400 s → following in 1 +4.000 s',
   ],
 ]);
+
+const withFirstLog = (files: Files, ...lines: string[]): Files => ({
+  ...files,
+  'zk-1/zookeeper.log': serverLog(1, starts('10:00:00'), follows('10:00:02'), ...lines),
+});
+const droppedAfterItsLog = withFirstLog(followerFreezes, runs('10:00:30'));
+
+table("after a follower's log has ended, its role", roleOf(1), [
+  ['lasts until the leader drops it', [droppedAfterItsLog, '10:01:00'], 'following in 1'],
+  [
+    'is what the leader shows after that',
+    [droppedAfterItsLog, '10:02:30'],
+    'unavailable (previously follower)',
+  ],
+]);
+
+table('around its pause, a follower', roleOf(1), [
+  [
+    'is no longer paused when the GC ends',
+    [followerPauses, '10:02:00.050'],
+    'unavailable (previously follower) → looking +0.050 s → following in 1 +1.950 s',
+  ],
+  ['is paused from its first moment', [followerPauses, '10:01:40.000'], 'paused (previously follower)'],
+  ['is paused before the leader has noticed', [followerPauses, '10:01:42'], 'paused (previously follower)'],
+]);

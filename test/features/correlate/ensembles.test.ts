@@ -100,4 +100,9 @@ table('the state of two ensembles', stateOfBoth, [
     { files: twoEnsembles(withClients([timesOut('10:10:00', 4000)]), ensemble()), time: '10:10:00' },
     'writes: unknown; lost: orders on shop1; others: carts on shop2',
   ],
+  [
+    'names the clients that logged no loss',
+    { files: twoEnsembles(withClients([]), ensemble()), time: '10:10:00' },
+    'writes: unknown; lost: ; others: orders on shop1,carts on shop2',
+  ],
 ]);

@@ -1,4 +1,5 @@
 // The text of a correlation in a terminal, and the Markdown of Copy Evidence.
+import { gzipSync } from 'node:zlib';
 import type { EvidenceFormat } from '../../../server/src/features/correlate/summary.ts';
 import { evidenceToShare } from '../../../server/src/features/correlate/evidence.ts';
 import { gcLogUntil, hbaseLog } from '../../support/clientLogs.ts';
@@ -406,5 +407,22 @@ table('a row in a terminal', rowAbout, [
     'does not repeat the assumed time zone of the heading',
     [{ files: odd({ 2: ['10:02:01 WARN Plugin: late'] }), settings: { zones: [] } }, 'late'],
     'server 2  zk-2 · follower  +1.000 s  late  (zk-2/zookeeper.log:6)',
+  ],
+]);
+
+table('a log that cannot be read is named', rowAbout, [
+  [
+    'if it is open, and its compressed data ends at once',
+    [
+      {
+        files: {
+          ...odd(),
+          'zk-4/zookeeper.log.gz': gzipSync(serverLog(4, starts('10:00:00'))).subarray(0, 20),
+        },
+        open: ['zk-4/zookeeper.log.gz'],
+      },
+      'zk-4',
+    ],
+    'cannot be read: the gzip data is truncated  (zk-4/zookeeper.log.gz)',
   ],
 ]);
