@@ -37,7 +37,10 @@ const MAX_TEXT_LENGTH = 400;
 const MAX_NAMED_HOSTS = 4;
 /** A shorter time would read as `0 s`. */
 const MIN_LEAD_MS = 50;
-/** What cuts a link or stops a process does so at once. Most earlier actions are coincidences. */
+/**
+ * What cuts a link or stops a process does so at once. Most earlier actions are coincidences: in the lab's stories,
+ * a bound of 10 s names five times as many harmless commands.
+ */
 const MAX_LEAD_MS = 2 * SECOND_MS;
 /** A job needs time to fill a heap or to saturate a disk. */
 const BUILDS_UP: ReadonlySet<SuddenFault> = new Set(['pause', 'disk']);
