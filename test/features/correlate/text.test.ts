@@ -412,12 +412,12 @@ table('a row in a terminal', rowAbout, [
 
 table('a log that cannot be read is named', rowAbout, [
   [
-    'if it is open, and its compressed data ends at once',
+    'if it is open, and ends after its gzip header',
     [
       {
         files: {
           ...odd(),
-          'zk-4/zookeeper.log.gz': gzipSync(serverLog(4, starts('10:00:00'))).subarray(0, 20),
+          'zk-4/zookeeper.log.gz': gzipSync(serverLog(4, starts('10:00:00'))).subarray(0, 10),
         },
         open: ['zk-4/zookeeper.log.gz'],
       },
