@@ -10,6 +10,7 @@ import { hbaseLog } from '../support/clientLogs.ts';
 import { correlateIn, type Question } from '../support/correlateIn.ts';
 import { ensemble, type Files, follows, serverLog, starts } from '../support/diagnosis.ts';
 import {
+  accepts,
   dropsFollower,
   followerPauses,
   leaderFails,
@@ -201,8 +202,6 @@ table('a fold', (count: number) => `${moreLinesText(count)}, ${otherLogsText(cou
   ['of two', 2, '2 more lines, 2 other logs'],
 ]);
 
-const accepts = (myid: number): string =>
-  `10:00:02.100 INFO LearnerHandler: Follower sid: ${myid} : info : 10.0.0.${myid}:2888:3888:participant`;
 const leaderTimesOut = (time: string, myid: number): string[] => [
   `${time}.000 ERROR LearnerHandler: Unexpected exception causing shutdown while sock still open\njava.net.SocketTimeoutException: Read timed out`,
   dropsFollower(`${time}.001`, myid),

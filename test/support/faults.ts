@@ -9,6 +9,9 @@ export const losesLeader = (
   exception = 'java.net.SocketTimeoutException: Read timed out',
 ): string => `${time} WARN Follower: Exception when following the leader\n${exception}\n${looks(time)}`;
 
+export const accepts = (myid: number): string =>
+  `10:00:02.100 INFO LearnerHandler: Follower sid: ${myid} : info : 10.0.0.${myid}:2888:3888:participant`;
+
 export const dropsFollower = (time: string, myid: number): string =>
   `${time} WARN LearnerHandler: ******* GOODBYE /10.0.0.${myid}:4000 ********`;
 
@@ -20,7 +23,7 @@ export const followerPauses: Files = {
   ...ensemble({
     1: [losesLeader('10:02:00.100', 'java.io.EOFException'), follows('10:02:02')],
     3: [
-      '10:00:02.100 INFO LearnerHandler: Follower sid: 1 : info : 10.0.0.1:2888:3888:participant',
+      accepts(1),
       '10:01:50 ERROR LearnerHandler: Unexpected exception causing shutdown while sock still open\njava.net.SocketTimeoutException: Read timed out',
       dropsFollower('10:01:50.001', 1),
     ],

@@ -4,7 +4,7 @@ import { captureOf } from '../../support/captureFile.ts';
 import { gcLogUntil } from '../../support/clientLogs.ts';
 import { correlateIn, type Question } from '../../support/correlateIn.ts';
 import { ensemble, type Files, follows } from '../../support/diagnosis.ts';
-import { dropsFollower, losesLeader, zooCfg } from '../../support/faults.ts';
+import { accepts, dropsFollower, losesLeader, zooCfg } from '../../support/faults.ts';
 import { table } from '../../support/table.ts';
 
 const LEADER = '10.0.0.3:2888';
@@ -108,10 +108,7 @@ marked: zk-3/quorum.pcap:2, cause`,
 const dropped = (leaderCursor: string, followerCursor: string): Files =>
   ensemble({
     1: [losesLeader('10:02:00.010', `java.io.EOFException${followerCursor}`), follows('10:02:02')],
-    3: [
-      '10:00:02.100 INFO LearnerHandler: Follower sid: 1 : info : 10.0.0.1:2888:3888:participant',
-      dropsFollower('10:02:00', 1) + leaderCursor,
-    ],
+    3: [accepts(1), dropsFollower('10:02:00', 1) + leaderCursor],
   });
 const repeatsOnce = (time: string, follower: string): string[] => [
   ...exchange(time, follower),

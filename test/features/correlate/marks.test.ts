@@ -10,6 +10,7 @@ import {
 import { correlateIn, type Question } from '../../support/correlateIn.ts';
 import { ensemble, type Files, follows, runs, starts } from '../../support/diagnosis.ts';
 import {
+  accepts,
   dropsFollower,
   followerPauses,
   leaderFails,
@@ -151,8 +152,6 @@ table("an election connection's other end", marksOf, [
   ['is no line about a third server', fromElection(broken('10:02:00', 3, 2)), 'zk-2/zookeeper.log:6 warning'],
 ]);
 
-const accepts = (myid: number): string =>
-  `10:00:02.100 INFO LearnerHandler: Follower sid: ${myid} : info : 10.0.0.${myid}:2888:3888:participant`;
 const socket = (local: string, second: number, total: number): string =>
   `tcp,LocalAddr=10.0.0.3:2888,PeerAddr=${local},Hostname=zk-3,Process=cmd:java;pid:1;fd:5 RetransTotal=${total} ${Date.parse('2026-03-02T10:02:00Z') / 1000 + second}\n`;
 const bothDropped = (cursor: 1 | 2): Files => ({
