@@ -142,18 +142,51 @@ describe('log-lens report', () => {
     const { code, err } = await runCli(['report', file, '--output', file]);
     assert.deepEqual(
       [code, err.split('\n').at(-2)],
-      [2, `log-lens: --output ${withSlashes(file)}: refusing to overwrite one of the logs`],
+      [
+        2,
+        `log-lens: --output ${withSlashes(file)}: the file exists, and is not a report. Choose another name`,
+      ],
     );
     assert.equal(readFileSync(file, 'utf8'), quiet);
   });
 });
 
 it('a failed write keeps the earlier report', NEEDS_SHELL, async () => {
-  const output = new LogFolder({ 'report.html': 'earlier' });
+  const output = new LogFolder({});
+  await runCli(['report', folder.path, '--output', output.at('report.html')]);
+  const earlier = readFileSync(output.at('report.html'), 'utf8');
   const { code, err } = await shell(`ulimit -f 1; log_lens report "${folder.path}" --output report.html`, {
     cwd: output.path,
   });
   assert.deepEqual([code, readdirSync(output.path)], [2, ['report.html']]);
   assert.match(err, /cannot write the file/);
-  assert.equal(readFileSync(output.at('report.html'), 'utf8'), 'earlier');
+  assert.equal(readFileSync(output.at('report.html'), 'utf8'), earlier);
+});
+
+describe('--output', () => {
+  const write = async (file: string): Promise<number | null> =>
+    (await runCli(['report', folder.path, '--output', file])).code;
+
+  it('replaces an earlier report, and an empty file', async () => {
+    const output = new LogFolder({ 'report.md': '' });
+    for (const name of ['report.md', 'report.html', 'report.json'])
+      assert.deepEqual([await write(output.at(name)), await write(output.at(name))], [0, 0], name);
+  });
+
+  it('leaves any other file alone', async () => {
+    const output = new LogFolder({});
+    await write(output.at('report.md'));
+    const report = readFileSync(output.at('report.md'), 'utf8');
+    const files = {
+      'notes.md': '# Outage\n\nTwo days of notes.\n',
+      'post-mortem.md': '# Outage\n\n3 May · storage\n\n## Appendix\n\n### Who was paged\n',
+      'pasted-report.md': `# Outage\n\nTwo days of notes.\n\nThen:\n\n${report}`,
+      'continued-report.md': `${report}\n[server 1](zk-1/zookeeper.log#L3)\n\`\`\`\nA line\n\`\`\`\n`,
+      'index.html': '<!doctype html>\n<title>Runbook</title>\n',
+      'package.json': '{}\n',
+    };
+    const users = new LogFolder(files);
+    for (const [name, text] of Object.entries(files))
+      assert.deepEqual([await write(users.at(name)), readFileSync(users.at(name), 'utf8')], [2, text], name);
+  });
 });

@@ -47,13 +47,21 @@ describe('an option that is not obeyed', () => {
   it('is a warning', async () => {
     for (const [options, warning] of [
       [['--output=a.md', '--format', 'markdown'], /incidents ignores --output, --format/],
-      [['--at', 'missing.log:3'], /--at is ignored.*missing\.log not found/],
       [['--at', '14:17', '--from', '14:00'], /--at is ignored/],
     ] as const) {
       const { code, out, err } = await run('incidents', ...options);
       assert.deepEqual([code, out.slice(0, 11)], [0, '2 incidents']);
       assert.match(err, warning);
     }
+  });
+
+  it('is an error if it is an --at that names no line or time', async () => {
+    for (const command of ['incidents', 'unusual'])
+      for (const at of ['missing.log:3', 'soon']) {
+        const { code, out, err } = await run(command, '--at', at);
+        assert.deepEqual([code, out], [2, '']);
+        assert.match(err, /missing\.log not found|soon/);
+      }
   });
 
   it('is not --format json', async () =>

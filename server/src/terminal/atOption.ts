@@ -1,8 +1,6 @@
-import { t } from '#translate';
 import { existsSync, statSync } from 'node:fs';
 import { join, normalize, resolve, sep } from 'node:path';
 import { type CorrelationStart, spanOfStart, type StartSpan } from '../correlation/correlateLogs.ts';
-import { CannotAnswer } from '../correlation/pivot.ts';
 import { startAtLine } from '../correlation/startAtLine.ts';
 import { isArchiveName, isNote } from '../files/discover.ts';
 import { isInFolder } from '../files/fileUris.ts';
@@ -14,7 +12,7 @@ import { looksLikeTime } from '../protocol/enteredTime.ts';
 import { filesByName, isNamedBy, shortNamesOf } from '../workspace/places.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
-import { displayPath, warn } from './display.ts';
+import { displayPath } from './display.ts';
 import { uriOfPath } from './expandPaths.ts';
 import type { OpenedPaths } from './openPaths.ts';
 import { parseAtTime } from './timeOptions.ts';
@@ -44,18 +42,12 @@ export async function resolveAtOption(args: Arguments, opened: OpenedPaths): Pro
     : { time: await parseAtTime(at, args, opened.snapshot) };
 }
 
-/** Resolves `--at` for a command that also works without it. A mistake in it is only a warning. */
+/** Resolves `--at` for a command that also works without it. Rejects like {@link resolveAtOption}. */
 export async function optionalAtSpan(args: Arguments, opened: OpenedPaths): Promise<StartSpan | undefined> {
   if (args.at === undefined) return undefined;
-  try {
-    // Identifying the servers corrects their clocks.
-    await opened.snapshot.ensemble();
-    return await spanOfStart(await resolveAtOption(args, opened), opened.snapshot);
-  } catch (error) {
-    if (!(error instanceof UsageError || error instanceof CannotAnswer)) throw error;
-    warn(t('--at is ignored. {0}', error.message));
-    return undefined;
-  }
+  // Identifying the servers corrects their clocks.
+  await opened.snapshot.ensemble();
+  return spanOfStart(await resolveAtOption(args, opened), opened.snapshot);
 }
 
 interface PathAndLine {

@@ -1,5 +1,5 @@
 import type { LogCatalogue } from '../files/catalogue.ts';
-import { discoverNearby, type Discovery, type Listings } from '../files/discover.ts';
+import { discoverNearby, type Discovery, isNote, type Listings } from '../files/discover.ts';
 import { localPath } from '../files/fileUris.ts';
 import { isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
@@ -25,13 +25,15 @@ export async function findNeighbours(
     ...(await Promise.all(others.map((uri) => catalogue.find(uri)))),
   ];
   const logs = examined
-    .filter(
-      (file) => uris.includes(file.uri) && (isLog(orGenericLog(file)) || file.convertedUri !== undefined),
-    )
+    .filter((file) => uris.includes(file.uri) && hasNeighbours(file))
     .map(({ uri }) => uri);
   const paths = [...logs, ...compressed].flatMap((uri) => localPath(uri) ?? []);
   return { neighbours: await discoverNearby(paths, listings), examined };
 }
+
+/** Whether a file brings in its folder. Notes and reports only quote logs, and may lie beside another incident's. */
+const hasNeighbours = (file: LogFile | Unusable): boolean =>
+  !isNote(file.uri) && (isLog(orGenericLog(file)) || file.convertedUri !== undefined);
 
 /** How many logs from the same folder an answer can use before the scan of all files has ended. */
 const MAX_SIBLINGS = 100;

@@ -14,7 +14,9 @@ export class NotesState {
 
   constructor({ logs, notes = [], unrelated = [] }: ScannedFiles, unusedExcerpts: readonly LogFile[]) {
     const quoting = logs.filter(({ quoted, parts }) => quoted && parts);
-    const uris = new Set([...notes, ...quoting.map(({ uri }) => uri)]);
+    // Notes whose excerpts are analysed belong to the investigation, wherever they are.
+    const analysed = unusedExcerpts.length === 0 ? quoting : [];
+    const uris = new Set([...notes, ...analysed.map(({ uri }) => uri)]);
     // The noted version is cached by the list, so a complete list is not copied.
     this.uris = areSame([...uris], notes) ? notes : [...uris];
     this.unusedExcerpts = unusedExcerpts;
