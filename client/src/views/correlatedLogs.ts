@@ -10,11 +10,13 @@ import {
   type GcVerdict,
   type Highlight,
   type Hit,
+  incompleteTexts,
   type LineLocation,
   lineOfLog,
   type LogHits,
   nodeLabel,
   visibleText,
+  windowNotes,
   zoneLabel,
 } from '#protocol';
 import { OPEN_HIT } from '../commands/ids.ts';
@@ -220,8 +222,9 @@ function pivotItem(current: CurrentCorrelation | undefined): vscode.TreeItem {
   item.description = visibleText(parts.filter(Boolean).join('  '));
   const { zone } = answer.pivot;
   const notes = [
+    ...incompleteTexts(answer),
     t('Time zone: {0} ({1})', zoneLabel(zone.name), zone.reason),
-    ...(answer.window.notes ?? []),
+    ...windowNotes(answer),
     answer.scope.reason,
   ];
   item.tooltip = visibleText(notes.join('\n'));

@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import { roleLabel, type RoleSpan, type SessionOutcome } from '#protocol';
+import { incompleteTexts, roleLabel, type RoleSpan, type SessionOutcome } from '#protocol';
 import { formatSpan, type Lane } from '#protocol';
 import type { TimelineModel } from './model.ts';
 import { roundedLength } from './span.ts';
@@ -9,7 +9,6 @@ export function summaryText(model: TimelineModel): string {
   if (model.provisional) return t('Looking for errors, pauses and causes…');
   const {
     problems: { length },
-    omissions = [],
     notes,
   } = model;
   // Without a finding, the notes say how far the all-clear goes.
@@ -19,7 +18,7 @@ export function summaryText(model: TimelineModel): string {
     ...(length === 0
       ? []
       : [length === 1 ? t('1 problem was found.') : t('{0} problems were found.', length)]),
-    ...omissions.map((note) => t('Incomplete: {0}', note)),
+    ...incompleteTexts(model),
   ].join(' ');
 }
 

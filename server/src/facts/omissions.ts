@@ -2,7 +2,7 @@ import { t } from '#translate';
 import { type LogFile, readingProblem } from '../files/logFile.ts';
 import { instant, type Span } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
-import { partlyReadNotes } from '../workspace/partlyRead.ts';
+import { incompleteFileNotes, type ReadFiles } from '../workspace/partlyRead.ts';
 
 /** Evidence that a limit or a damaged file kept out of the analysis. */
 export interface Omission {
@@ -12,7 +12,14 @@ export interface Omission {
   readonly span?: Span | undefined;
 }
 
-type Files = Parameters<typeof partlyReadNotes>[0];
+const NO_FILES: ReadFiles = {
+  logs: [],
+  otherLogs: [],
+  unreadable: [],
+  nonLogFiles: [],
+  isCut: false,
+  nameOf: String,
+};
 
 const ALWAYS: Span = { from: -Infinity, to: Infinity };
 
@@ -22,9 +29,9 @@ const ALWAYS: Span = { from: -Infinity, to: Infinity };
  */
 export class Omissions {
   readonly #spansByNote = new Map<string, Map<string, Span>>();
-  readonly #files: Files;
+  readonly #files: ReadFiles;
 
-  constructor(files: Files = { logs: [], otherLogs: [], isCut: false, nameOf: String }) {
+  constructor(files = NO_FILES) {
     this.#files = files;
   }
 
@@ -35,10 +42,15 @@ export class Omissions {
   }
 
   /** Returns a handler for the errors of reading a log. It records them, and rethrows a cancellation. */
-  onUnreadable({ uri }: Pick<LogFile, 'uri'>, signal?: AbortSignal): (error: unknown) => undefined {
+  onUnreadable(
+    log: Pick<LogFile, 'uri' | 'compressed'>,
+    signal?: AbortSignal,
+  ): (error: unknown) => undefined {
     return (error) => {
       signal?.throwIfAborted();
-      this.add(t('{0}: cannot be read: {1}.', this.#files.nameOf(uri), readingProblem(error)));
+      const problem = readingProblem(error);
+      const isInFileNotes = problem === log.compressed?.problem();
+      if (!isInFileNotes) this.add(t('{0}: cannot be read: {1}.', this.#files.nameOf(log.uri), problem));
     };
   }
 
@@ -57,7 +69,7 @@ export class Omissions {
   /** The omissions that concern a span. */
   within({ from, to }: Span): Omission[] {
     // Damage shows only when a file is read, which any fact may have done by now.
-    const aboutFiles = partlyReadNotes(this.#files);
+    const aboutFiles = incompleteFileNotes(this.#files);
     for (const note of aboutFiles) this.add(note);
     // What a file lacks comes first, because it explains other omissions.
     const rank = ([note]: [string, unknown]): number => Number(!aboutFiles.includes(note));

@@ -56,6 +56,7 @@ export { commands, requests, notifications } from './methods.ts';
 export { isRoleUnread, memberLabel, nodeLabel, roleLabel, displayText } from './member.ts';
 export { findTimestamp, invalidTimeText, parseEnteredSpan } from './enteredTime.ts';
 export { type FoldedLogs, foldRotatedFiles } from './foldLogs.ts';
+export { incompleteTexts, windowNotes } from './omissions.ts';
 export { type PackedTimes, packTimes, unpackTimes } from './packedTimes.ts';
 export { dayText, isZoneMissing, offsetText, zoneLabel } from './zoneTexts.ts';
 export { formatDelta, formatSpan, formatDuration } from './spans.ts';

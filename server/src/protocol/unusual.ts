@@ -60,6 +60,8 @@ export interface Unusual {
   troubles: Trouble[];
   /** The end of the line or time that was asked about, if any. */
   until?: number;
+  /** The files that a limit or an error kept out of the comparison. Absent if there are none. */
+  omissions?: string[];
   /** What was not compared. */
   notes: string[];
 }

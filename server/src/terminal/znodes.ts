@@ -12,7 +12,7 @@ import { isGeneric } from '../files/genericFolder.ts';
 import { scanCopy, type Znode } from '../files/znodes/scanCopy.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';
-import { Snapshot } from '../workspace/snapshot.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
 import { displayPath, warn } from './display.ts';
 import { uriOfPath } from './expandPaths.ts';
@@ -24,12 +24,9 @@ import { limitOptimiser } from './v8Flags.ts';
 
 async function openData({ paths, settings }: Arguments): Promise<Snapshot> {
   if (paths.length === 0) throw new UsageError('znodes: specify a folder or an archive with version-2 in it');
-  const { snapshot, files, unusable } = await openForDiagnosis(paths, settings, {});
+  const { snapshot } = await openForDiagnosis(paths, settings, {});
   limitOptimiser(false);
-  const unreadable = unusable.filter(({ problem }) => problem === 'unreadable');
-  if (unreadable.length === 0) return snapshot;
-  const { nonLogFiles, isCut, leftOut, context } = snapshot;
-  return new Snapshot({ logs: files, unusable: [...nonLogFiles, ...unreadable], isCut, leftOut }, context);
+  return snapshot;
 }
 
 /** Lists the folders and archives that should have a copy. An empty one leaves no trace in a snapshot. */

@@ -1,29 +1,58 @@
 import { t } from '#translate';
-import type { LogFile } from '../files/logFile.ts';
+import { tooLargeText } from '../files/archives/exports.ts';
+import type { LogFile, Unusable } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import { alreadyRead } from '../files/passResults.ts';
+import { listsBy } from '../log/listsBy.ts';
 import { bytesOfBlocks } from '../reading/records/block.ts';
+import { wasTruncated } from '../reading/source/openFiles.ts';
 import { MAX_LINE_BYTES } from '../reading/text/lines.ts';
 import { shortList } from './skippedFiles.ts';
 import type { Snapshot } from './snapshot.ts';
+
+export type ReadFiles = Pick<
+  Snapshot,
+  'logs' | 'otherLogs' | 'unreadable' | 'nonLogFiles' | 'isCut' | 'nameOf'
+>;
+
+/** More reasons than this share a note. */
+const MAX_REASONS = 3;
+
+/** Names every file that makes an answer incomplete. Call it last, because some show that only when they are read. */
+export function incompleteFileNotes(files: ReadFiles): string[] {
+  const { unreadable, nonLogFiles, nameOf } = files;
+  const unread = [...unreadable, ...nonLogFiles.filter(({ isOverLimit }) => isOverLimit)];
+  const namesOf = (some: readonly Unusable[]): string => shortList(some.map(({ uri }) => nameOf(uri)));
+  const byReason = [...listsBy(unread, ({ reason }) => reason)];
+  const others = byReason.slice(MAX_REASONS).flatMap(([, same]) => same);
+  return [
+    ...byReason
+      .slice(0, MAX_REASONS)
+      .map(([reason, same]) => t('{0}.', t('{0}: not read: {1}', namesOf(same), reason))),
+    ...(others.length > 0 ? [t('Not read in full: {0}.', namesOf(others))] : []),
+    ...partlyReadNotes(files),
+  ];
+}
 
 /**
  * Names what was read only in part, such as a large folder or a damaged archive. Damage is known only once
  * the logs have been read.
  */
-export function partlyReadNotes({
-  logs,
-  otherLogs,
-  isCut,
-  nameOf,
-}: Pick<Snapshot, 'logs' | 'otherLogs' | 'isCut' | 'nameOf'>): string[] {
+export function partlyReadNotes({ logs, otherLogs, isCut, nameOf }: ReadFiles): string[] {
   const notes = new Set(isCut ? [t('A folder has too many files. Open its subfolders separately.')] : []);
   for (const log of [...logs, ...otherLogs]) {
-    const problem = log.compressed?.problem() ?? longRecordProblem(log);
+    const problem = problemOf(log);
     if (problem !== undefined)
       notes.add(t('{0}.', t('{0}: only partly read: {1}', nameOf(fileOf(log.uri)), problem)));
   }
   return [...misreadNotes([...logs, ...otherLogs], nameOf), ...notes];
+}
+
+function problemOf(log: LogFile): string | undefined {
+  if (wasTruncated(log.fingerprint))
+    return t('the file was truncated or replaced while it was being read. Try again, with its rotated files');
+  if (log.isUnsorted) return t('the lines are out of order, and {0}', tooLargeText());
+  return log.compressed?.problem() ?? longRecordProblem(log);
 }
 
 /** Names the logs with many lines that were taken for the rest of another record. */

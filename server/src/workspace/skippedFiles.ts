@@ -29,8 +29,11 @@ export async function skippedFileNotes(snapshot: Snapshot): Promise<string[]> {
     skipped.push(
       t('Logs of other programs that were not searched for ZooKeeper clients: {0}.', unsearched.length),
     );
+  const refused = new Set(
+    snapshot.nonLogFiles.filter(({ isOverLimit }) => isOverLimit).map(({ uri }) => uri),
+  );
   for (const uri of notes)
-    if ((await sizeOf(uri).catch(() => 0)) > MAX_NOTES_BYTES)
+    if (!refused.has(uri) && (await sizeOf(uri).catch(() => 0)) > MAX_NOTES_BYTES)
       skipped.push(
         t('{0} was not read, because notes can be up to {1} MiB.', nameOf(uri), MAX_NOTES_BYTES >> 20),
       );

@@ -351,11 +351,11 @@ Possible secrets were replaced by \\*\\*\\*. The logs themselves are unchanged.`
   ],
 ]);
 
-/** Keeps the title, the quoted places and the notes of a ticket. */
+/** Keeps the title, the omissions, the quoted places and the notes of a ticket. */
 async function ticketOf(question: Question): Promise<string> {
   const lines = (await textAs('markdown')(question)).split('\n');
   return lines
-    .filter((line) => /^(?:###|\| |- )/.test(line))
+    .filter((line) => /^(?:###|Incomplete: |\| |- )/.test(line))
     .map((line) => line.replace(/^(\| \w* \| [\d:.]+ UTC \|).*?( `\S+:\d+` \|).*/, '$1$2'))
     .join('\n');
 }
@@ -380,6 +380,7 @@ table('Copy Evidence with a finding', ticketOf, [
     },
     `
 ### 2026-03-02 10:01:40.000 UTC · Full GC 20 s · server 1
+Incomplete: Not read in full: old.zip.
 |  | Time | Event | Line | Log text |
 | --- | --- | --- | --- | --- |
 | cause | 10:01:40.000 UTC | \`zk-1/gc.log:1\` |
@@ -391,7 +392,6 @@ table('Copy Evidence with a finding', ticketOf, [
 - time zone UTC set by you for "\\*"
 - zk-3/zookeeper.log: time zone UTC set by you for "\\*", clock corrected by −0.200 s
 - zk-1/gc.log: time zone UTC from the log's timestamps
-- Not read in full: old.zip.
 - other/gc.log: has only uptimes, no dates; no nearby server log shows when this JVM started
 - old.zip: the zip directory is corrupt or truncated, so files may be missing`,
   ],

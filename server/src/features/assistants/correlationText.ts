@@ -9,6 +9,7 @@ import type { Correlation } from '../../protocol/correlation.ts';
 import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import { hostChangesText } from '../../protocol/hostChanges.ts';
 import { nodeLabel } from '../../protocol/member.ts';
+import { incompleteTexts, windowNotes } from '../../protocol/omissions.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
@@ -146,7 +147,9 @@ function answerText(
       uri === undefined
         ? ''
         : `${'decoded' in pivot ? `${t('(decoded)')}  ` : ''}${markedQuoteParts(pivot.text)}`,
-      ...[pivot.reason ?? [], window.notes ?? []].flat().map((note) => visibleText(note)),
+      ...[incompleteTexts(answer), pivot.reason ?? [], windowNotes(answer)]
+        .flat()
+        .map((note) => visibleText(note)),
       unreadNote(context),
     ].map(finish),
     toAssistantRows([

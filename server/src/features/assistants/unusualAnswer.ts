@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import { spanOfStart } from '../../correlation/correlateLogs.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { incompleteTexts } from '../../protocol/omissions.ts';
 import type { Trouble, Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import { resolveStart } from '../correlate/correlate.ts';
 import { incidents } from '../incidents/incidents.ts';
@@ -65,6 +66,7 @@ function textOf(unusual: Unusual, context: ToolContext, style: OutputStyle): str
       : [`${style.dateTime(entry.from)}  ── ${entry.title} ──`];
   return [
     `${unusualTitle(unusual)} · ${unusualScope(unusual, style)}`,
+    ...limitedNotes(incompleteTexts(unusual)),
     ...(unusual.rows.length === 0
       ? [nothingUnusualText()]
       : [

@@ -10,11 +10,12 @@ import { lineOfLog } from '../../protocol/marks.ts';
 import { type LogWriter, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
 import { formatDelta } from '../../protocol/spans.ts';
+import { windowNotes } from '../../protocol/omissions.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { OutputBlock, Page } from '../render/blocks.ts';
 import { isDecodedFormat, levelOrDecoded } from '../render/decodedFormats.ts';
-import { type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
+import { omissionBlocks, type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
 import { asMarkdown } from '../render/markdown.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { asText } from '../render/text.ts';
@@ -68,12 +69,13 @@ function correlationPage(
   all: boolean,
 ): Page {
   const title = correlationTitle(answer, style);
-  const { pivot, window, gc = [] } = answer;
-  const notes = [describeZone(pivot), pivot.reason ?? [], window.notes ?? []].flat();
+  const { pivot, gc = [] } = answer;
+  const notes = [describeZone(pivot), pivot.reason ?? [], windowNotes(answer)].flat();
   // Until the incidents are known, the logs are the whole answer.
   const listsLogs = all || !answer.state;
   const summary = summaryBlocks(answer, format, style, listsLogs);
   const headerBlocks = [
+    ...omissionBlocks(answer),
     { list: notes },
     ...(isAboutPeriod(pivot) ? [] : [{ code: lineText(format, pivot) }]),
     ...summary,

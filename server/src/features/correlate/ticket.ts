@@ -3,8 +3,14 @@ import type { Correlation } from '../../protocol/correlation.ts';
 import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
+import { windowNotes } from '../../protocol/omissions.ts';
 import type { Page } from '../render/blocks.ts';
-import { evidenceQuote, recordingBlocks, type OutputStyle } from '../render/incidentBlocks.ts';
+import {
+  evidenceQuote,
+  omissionBlocks,
+  recordingBlocks,
+  type OutputStyle,
+} from '../render/incidentBlocks.ts';
 import { verdictEntry } from '../render/verdictEntry.ts';
 import { lineBlocks, unusableLogRows } from './rowBlocks.ts';
 import { clockRows, stateRows, describeZone } from './summary.ts';
@@ -29,7 +35,7 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
     ...stateRows(answer, style),
     describeZone(pivot),
     ...logsNeedingZoneNote.map((log) => t('{0}: {1}', style.nameOf(log.uri), describeZone(log))),
-    ...(answer.window.notes ?? []),
+    ...windowNotes(answer),
     ...clockRows(answer, 'markdown'),
     ...unusableLogRows(
       logs.filter(({ uri }) => !unread.some((file) => file.uri === uri)),
@@ -42,6 +48,7 @@ export function ticketPageOf(answer: Correlation, style: OutputStyle): Page | un
       ? `${style.dateTime(incident.from)} · ${incident.title}`
       : t('Around {0}', style.dateTime(pivot.instant)),
     blocks: [
+      ...omissionBlocks(answer),
       incident
         ? { entry: verdictEntry({ ...incident, lines }, style) }
         : { quotes: lines.map((line) => evidenceQuote(line, style)) },

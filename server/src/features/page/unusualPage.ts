@@ -10,7 +10,7 @@ import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { linkedText, type OutputBlock, type Page, type Phrase } from '../render/blocks.ts';
-import { type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
+import { omissionBlocks, type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { commandLink } from '../text/markdown.ts';
@@ -69,6 +69,7 @@ export async function unusualPage(
     label: t('Unusual'),
     blocks: [
       { text: scope },
+      ...omissionBlocks(shown),
       unusualTable(shown, { ...style, isFull: isFurtherBack === true }, linkToLine),
       ...(shown.omitted > 0 ? [linkedText(more)] : []),
       ...[...shown.notes, ...notes].map((text) => ({ text })),

@@ -9,6 +9,7 @@ import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
+import { incompleteFileNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { unusualInExcerpts } from '../incidents/unusualInExcerpts.ts';
 import { isHarmlessWork } from '../findings/harm.ts';
@@ -124,12 +125,15 @@ export async function findUnusual(
     ({ lines: [line] }) => !cited.some((other) => isSameLine(other, line)),
   );
   const shown = [...rows, ...quoted].slice(0, maxRows);
+  // Any other scope is part of an answer that names them itself.
+  const omissions = scope === 'all' ? incompleteFileNotes(snapshot) : [];
   return {
     rows: shown.sort((a, b) => a.instant - b.instant),
     omitted: events.length + quoted.length - shown.length,
     records: logs.flatMap(({ messages }) => messages).reduce((sum, { count }) => sum + count, 0),
     troubles,
     ...(at && { until: at.to }),
+    ...(omissions.length > 0 && { omissions }),
     notes,
   };
 }

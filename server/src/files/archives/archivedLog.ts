@@ -153,6 +153,7 @@ export async function openArchivedLog(
     ...(isOwn && { isOwn }),
     stated: original.stated,
     outputs: original.outputs,
+    ...(original.isUnsorted && { isUnsorted: true }),
     ...(original.looksWrapped && { looksWrapped: true }),
     ...(convertedUri !== undefined && { convertedUri }),
   });

@@ -4,6 +4,7 @@ import type { LogCache } from '../../passes/passRunner.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Content } from './content.ts';
+import { isOutOfRoom } from './unpackedStore.ts';
 
 const PAGE_BYTES = 32 << 10;
 /** How many bytes of one log's pages and searches are cached. */
@@ -68,16 +69,21 @@ export class CachedContent {
     use: (source: ByteSource) => Promise<Result>,
     control?: TaskControl,
   ): Promise<Result> {
-    return this.#content.withSource(async ({ source, problem, cut }) => {
-      await this.#load();
-      this.problem = problem;
-      this.cut = cut;
-      if (this.#cache && !this.#extract) {
-        this.#extract = { size: source.size, keptBytes: 0, pages: new Map(), searches: new Map() };
-        this.#saveSoon();
-      }
-      return use(source);
-    }, control);
+    return this.#content
+      .withSource(async ({ source, problem, cut }) => {
+        await this.#load();
+        this.problem = problem;
+        this.cut = cut;
+        if (this.#cache && !this.#extract) {
+          this.#extract = { size: source.size, keptBytes: 0, pages: new Map(), searches: new Map() };
+          this.#saveSoon();
+        }
+        return use(source);
+      }, control)
+      .catch((error: unknown) => {
+        if (isOutOfRoom(error)) this.problem = error.message;
+        throw error;
+      });
   }
 
   /** Calls `use` with a source that extracts the log only for bytes that are not cached. */

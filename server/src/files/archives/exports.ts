@@ -113,7 +113,9 @@ interface ExportCandidate {
 export interface Export {
   readonly reason: string;
   readonly convertedUri?: string;
-  /** Set if it is too large to convert, and cannot be read line by line either. */
+  /** Set if it is too large to convert. */
+  readonly isOverLimit?: true;
+  /** Set if it cannot be read line by line either. */
   readonly isRefused?: boolean;
 }
 
@@ -131,7 +133,7 @@ export function csvExportIn(file: ExportCandidate): Export | undefined {
   const table = csvTableIn(lines);
   if (!table || isJsonExport(lines)) return undefined;
   if (file.source.size > MAX_BYTES && (isOutOfOrder(lines) || !hasHostsFirst(table)))
-    return { reason: tooLargeText(), isRefused: true };
+    return { reason: tooLargeText(), isOverLimit: true, isRefused: true };
   return exportIn(file, CSV, (log) =>
     t('this is a CSV export, and its messages are read as the log {0}', log),
   );
@@ -144,7 +146,7 @@ function exportIn(
 ): Export | undefined {
   const convertedUri = uriOfLogIn(file, kind);
   if (convertedUri === undefined) return undefined;
-  if (file.source.size > MAX_BYTES) return { reason: tooLargeText() };
+  if (file.source.size > MAX_BYTES) return { reason: tooLargeText(), isOverLimit: true };
   return { reason: describe(`${file.name}!/${kind.logName(file.name)}`), convertedUri };
 }
 
@@ -162,17 +164,20 @@ export async function originsOf(source: ByteSource, control?: TaskControl): Prom
  * Returns the URI of a copy in written order, for a log that is in another. Roles, sessions and incidents need each
  * source's lines in order. Rejects with an I/O error.
  */
-export async function orderedUri(
-  file: ExportCandidate,
-  { dialect, parts }: Recognised,
-): Promise<string | undefined> {
+export const orderedUri = async (file: ExportCandidate, found: Recognised): Promise<string | undefined> =>
+  file.source.size <= MAX_BYTES && (await needsOrdering(file, found)) ? uriOfLogIn(file, LINES) : undefined;
+
+/** Whether a log would get a copy in written order, if it were not too large. */
+export const isTooLargeToOrder = async (file: ExportCandidate, found: Recognised): Promise<boolean> =>
+  file.source.size > MAX_BYTES && needsOrdering(file, found);
+
+async function needsOrdering(file: ExportCandidate, { dialect, parts }: Recognised): Promise<boolean> {
   const head = fileHeadOf(file.headBytes);
-  if (file.source.size > MAX_BYTES) return undefined;
   const storage = storageOf(head);
   const needsSample = parts !== undefined || storage === 'index' || (storage === 'json' && dialect.catalogue);
-  if (!needsSample && !mayBeOutOfOrder(head, dialect)) return undefined;
+  if (!needsSample && !mayBeOutOfOrder(head, dialect)) return false;
   const isUnordered = isOutOfOrder(head) || (needsSample && (await isRestOutOfOrder(head, file.source)));
-  return isUnordered && !csvTableIn(head) ? uriOfLogIn(file, LINES) : undefined;
+  return isUnordered === true && !csvTableIn(head);
 }
 
 function uriOfLogIn({ uri, name }: ExportCandidate, kind: ExportKind): string | undefined {
@@ -186,7 +191,7 @@ export async function wholeExport(source: ByteSource): Promise<Buffer> {
   return bytesAt(source, 0, source.size);
 }
 
-const tooLargeText = (): string =>
+export const tooLargeText = (): string =>
   t(
     'exports larger than {0} are not supported. Export a shorter period, or one host at a time',
     mebibytes(MAX_BYTES),

@@ -54,14 +54,19 @@ export class UnpackedStore {
   readonly #files = new Map<string, StoredFile>();
   readonly #pending = new Map<string, Promise<StoredFile>>();
   #folder: string | undefined;
+  #folderVariable: string | undefined;
 
   constructor(limits = STORE_LIMITS) {
     this.#limits = limits;
   }
 
-  /** Puts large files into this folder from now on, and creates it when it is needed. */
-  useFolder(folder: string): void {
+  /**
+   * Puts large files into this folder from now on, and creates it when it is needed. `variable` is the environment
+   * variable that chooses it.
+   */
+  useFolder(folder: string, variable?: string): void {
     this.#folder = folder;
+    this.#folderVariable = variable;
   }
 
   has(key: string): boolean {
@@ -164,7 +169,7 @@ export class UnpackedStore {
     } catch (error) {
       if (!(error instanceof Damaged || error instanceof LimitReached)) {
         if (target instanceof TempFile) await target.close();
-        throw writeProblem(error, this.#folder);
+        throw writeProblem(error, this.#folder, this.#folderVariable);
       }
       problem = error instanceof LimitReached ? limitText(error) : error.message;
       if (error instanceof CutExport) ({ cut } = error);
@@ -233,9 +238,18 @@ async function withChunks<Target extends TempFile | CompressedBytes>(
 const WRITE_ERRORS = new Set(['ENOSPC', 'EDQUOT', 'EROFS', 'EACCES', 'EPERM']);
 
 /** Adds the folder to a write error, because the archive itself is somewhere else. */
-function writeProblem(error: unknown, folder: string | undefined): unknown {
+function writeProblem(error: unknown, folder: string | undefined, variable: string | undefined): unknown {
   const { code = '', syscall } = error as NodeJS.ErrnoException;
   if (folder === undefined || !WRITE_ERRORS.has(code) || syscall === 'open') return error;
   const reason = code === 'ENOSPC' || code === 'EDQUOT' ? t('the disk is full') : code;
-  return Object.assign(new Error(t('cannot extract into {0}: {1}', folder, reason)), { code: 'ENOROOM' });
+  const message = variable
+    ? t('cannot extract into {0}: {1}. Set {2} to a folder with more space', folder, reason, variable)
+    : t('cannot extract into {0}: {1}. Free some space there, or extract the file elsewhere', folder, reason);
+  return Object.assign(new Error(message), { code: NO_ROOM });
 }
+
+const NO_ROOM = 'ENOROOM';
+
+/** Whether an error says that the folder for extracted files could not take one. */
+export const isOutOfRoom = (error: unknown): error is Error =>
+  (error as NodeJS.ErrnoException | undefined)?.code === NO_ROOM;

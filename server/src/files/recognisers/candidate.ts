@@ -45,7 +45,7 @@ export type Recogniser = (file: Candidate) => Result | Promise<Result>;
 /** Describes a file of a known kind that is not read as a log itself. */
 export const knownFile = (
   { uri, fingerprint, access }: Candidate,
-  found: Pick<Unusable, 'reason' | 'convertedUri'>,
+  found: Pick<Unusable, 'reason' | 'convertedUri' | 'isOverLimit'>,
 ): Unusable => ({
   uri,
   problem: 'foreign',

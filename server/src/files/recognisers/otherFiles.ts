@@ -9,7 +9,14 @@ import {
 } from '../../decoders/unpack/archiveFormat.ts';
 import { MANIFEST_NAME, parseManifest } from '../../zookeeper/collection.ts';
 import { jsonExportIn } from '../archives/exports.ts';
-import { hasLogName, whyTooLargeForNotes } from '../excerpts/notesLog.ts';
+import { isNote } from '../discover.ts';
+import {
+  countFences,
+  hasLogName,
+  MAX_NOTES_BYTES,
+  mayBeNotes,
+  notesTooLargeText,
+} from '../excerpts/notesLog.ts';
 import { asCsv, asLines, knownFile, type Recogniser } from './candidate.ts';
 
 export const archive: Recogniser = ({ uri, fingerprint, headBytes }) => {
@@ -39,14 +46,21 @@ export const collectionManifest: Recogniser = (file) => {
 };
 
 export const oversizedNotes: Recogniser = async (file) => {
-  const { head } = await asLines(file);
-  const reason = whyTooLargeForNotes(file.source.size, head.lines);
-  return reason === undefined || hasLogName(file.name) ? undefined : knownFile(file, { reason });
+  if (file.source.size <= MAX_NOTES_BYTES) return undefined;
+  const { head, verdict } = await asLines(file);
+  const fences = countFences(head.lines);
+  const hasSeveralBlocks = fences > 2 && !hasLogName(file.name);
+  const onlyQuotesLog =
+    'refusals' in verdict && fences > 0 && verdict.refusals.some(({ isPartialMatch }) => isPartialMatch);
+  const isOnlyMarkdown = 'refusals' in verdict && isNote(file.name);
+  const isNotes =
+    hasSeveralBlocks || isOnlyMarkdown || (onlyQuotesLog && mayBeNotes(file.name, file.headBytes));
+  return isNotes ? knownFile(file, { reason: notesTooLargeText(), isOverLimit: true }) : undefined;
 };
 
 export const oversizedCsv: Recogniser = (file) => {
   const csv = asCsv(file);
-  return csv?.isRefused ? knownFile(file, { reason: csv.reason }) : undefined;
+  return csv?.isRefused ? knownFile(file, { reason: csv.reason, isOverLimit: true }) : undefined;
 };
 
 export const csvExport: Recogniser = (file) => {

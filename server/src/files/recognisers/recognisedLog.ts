@@ -16,7 +16,9 @@ export function recognisedLog(
     namingPath,
     ...opened
   }: Omit<OpenedLog, 'dialect'> &
-    Pick<LogFile, 'uri' | 'looksWrapped' | 'stated' | 'outputs'> & { namingPath: string | undefined },
+    Pick<LogFile, 'uri' | 'looksWrapped' | 'isUnsorted' | 'stated' | 'outputs'> & {
+      namingPath: string | undefined;
+    },
   recognition: Recognised,
   parts: readonly LogInFile[],
   reader: LogReader,
@@ -81,7 +83,14 @@ function partsOf(
   });
 }
 
-const inThreads = (file: LogOnDisk, reader: LogReader): Pick<LogFile, 'search' | 'inThread'> => ({
-  search: { find: (needles, onLines, control) => reader.find(file, needles, onLines, control) },
-  inThread: (pass, control, options) => unlessRewritten(reader.run(pass, file, control, options)),
-});
+function inThreads(file: LogOnDisk, reader: LogReader): Pick<LogFile, 'search' | 'inThread'> {
+  // Threads open the file themselves. Only a read on this thread records that it was truncated meanwhile.
+  const checkSize = (): Promise<void> => file.read(() => Promise.resolve()).catch(() => undefined);
+  return {
+    search: {
+      find: (needles, onLines, control) => reader.find(file, needles, onLines, control).finally(checkSize),
+    },
+    inThread: (pass, control, options) =>
+      unlessRewritten(reader.run(pass, file, control, options)).finally(checkSize),
+  };
+}

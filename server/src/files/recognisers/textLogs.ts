@@ -5,7 +5,7 @@ import { detectGenericLog, looksWrapped, type Recognised, statedIn } from '../..
 import type { Stated } from '../../log/wrapping.ts';
 import { tryReadHead } from '../../passes/recogniseFile.ts';
 import { SMALL_BYTES } from '../../passes/sampleLines.ts';
-import { orderedUri, whyHostsAreMissing } from '../archives/exports.ts';
+import { isTooLargeToOrder, orderedUri, whyHostsAreMissing } from '../archives/exports.ts';
 import { describeForeign } from '../attachment.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import { type LinesOfServer, logsInFile, serversInFile } from '../serversInFile.ts';
@@ -86,6 +86,7 @@ async function createLog(
     ...access,
     sample: needsSample ? head : undefined,
     looksWrapped: looksWrapped(firstLines, recognition),
+    isUnsorted: await isTooLargeToOrder(file, recognition),
     stated: (await dockerContainerOf(path)) ?? statedIn(head, recognition),
     outputs: mayWrapOutputs ? wrappedOutputsIn(asOutput(file), head, parts) : undefined,
   };

@@ -17,6 +17,11 @@ interface OpenFile {
 /** Open files by version and path; the most recently used is last. */
 const files = new Map<string, OpenFile>();
 
+const truncatedVersions = new Set<string>();
+
+/** Whether a read found a file shorter than this version of it, as after `copytruncate`. */
+export const wasTruncated = (version: string): boolean => truncatedVersions.has(version);
+
 /** A file that stays open for a while, because opening it takes longer than reading a block. */
 export interface CachedFileHandle {
   /** Passes its bytes to `use`, as `withFile` does. Rejects with an I/O error. */
@@ -31,10 +36,16 @@ export function cachedFile(path: string, version: string): CachedFileHandle {
   const key = `${version}\n${path}`;
   const size = parseFingerprint(version)?.size;
   const upToSize = (source: ByteSource): ByteSource => {
-    if (size === undefined || source.size <= size) return source;
+    if (size === undefined) return source;
+    if (source.size < size) truncatedVersions.add(version);
     return {
-      size,
-      read: (into, position) => source.read(into.subarray(0, Math.max(0, size - position)), position),
+      size: Math.min(size, source.size),
+      async read(into, position) {
+        const wanted = into.subarray(0, Math.max(0, size - position));
+        const count = await source.read(wanted, position);
+        if (count < wanted.length) truncatedVersions.add(version);
+        return count;
+      },
     };
   };
   return { read: (use) => withCachedFile(key, path, (source) => use(upToSize(source))) };
