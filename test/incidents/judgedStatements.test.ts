@@ -68,6 +68,30 @@ describe('expired sessions', () => {
     );
   });
 
+  it('are known not to have taken effect if the leader then truncates its log', async () => {
+    const files = ensemble({
+      1: [timesOut('10:01:10'), looks('10:01:10.100'), follows('10:01:11')],
+      2: [timesOut('10:01:10'), looks('10:01:10.100'), leads('10:01:11', 2)],
+      3: [
+        ...expires('10:01:06', 1, 2, 3),
+        looks('10:01:11'),
+        follows('10:01:30'),
+        '10:01:30.500 WARN Learner: Truncating log to get in sync with the leader 0x100000018',
+      ],
+    });
+    const { sessionsExpired, sessionsExpiredAtLeast } = await onlyIncident(files);
+    assert.deepEqual([sessionsExpired, sessionsExpiredAtLeast], [0, undefined]);
+  });
+
+  it('are counted if the same leader wins the next election', async () => {
+    const files = ensemble({
+      1: [timesOut('10:01:10'), looks('10:01:10.100'), follows('10:01:30')],
+      2: [timesOut('10:01:10'), looks('10:01:10.100'), follows('10:01:30')],
+      3: [...expires('10:01:06', 1, 2, 3), looks('10:01:11'), leads('10:01:30', 2)],
+    });
+    assert.equal((await onlyIncident(files)).sessionsExpired, 3);
+  });
+
   it('are counted if the next leader expires them', async () => {
     const both = await onlyIncident(cutOff(expires('10:01:06', 1, 2, 3), expires('10:01:18', 1, 2)));
     assert.deepEqual(both.clientImpact, ['Meanwhile, 2 or more client sessions expired.']);

@@ -9,6 +9,7 @@ import { writersOf } from '../workspace/nodes/logFacts.ts';
 import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.ts';
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';
+import { expiryOutcome } from '../workspace/sessions/expiryOutcome.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { withoutSteppedEnds } from './clocks/steppedClocks.ts';
 import {
@@ -88,7 +89,13 @@ export async function readCluster(
         omissions.onUnreadable(datedLog.log, control.signal)(error);
       }
     }
-    const troubles = allTroubles.sort((a, b) => a.at - b.at);
+    const troubles = allTroubles
+      .sort((a, b) => a.at - b.at)
+      .map((trouble) =>
+        trouble.category === 'sessions-expired'
+          ? { ...trouble, tookEffect: expiryOutcome(member, trouble.at, ensemble).tookEffect }
+          : trouble,
+      );
     const { tickTime, syncLimit } = timingsOf(member, ensemble);
     const tick = tickTime?.value ?? DEFAULTS.tickTime;
     const mayBeStandalone =

@@ -48,6 +48,7 @@ export class RoleChangeFilter {
         this.#isTerse = change.isTerse === true;
         return (this.#role !== change.role || change.isTerse === true) && this.#setRole(change.role);
       case 'syncs':
+        if (change.isTruncated) return true;
         if (this.#logsPhases || !this.#awaitsSync) return false;
         this.#hasSynced = true;
         return true;

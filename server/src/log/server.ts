@@ -70,7 +70,7 @@ export type RoleChange =
    */
   | { readonly kind: 'has-role'; readonly role: Role; readonly isTerse?: true }
   /** A learner syncs with its leader. In ZooKeeper 3.4, this is its last record before it serves. */
-  | { readonly kind: 'syncs' }
+  | { readonly kind: 'syncs'; readonly isTruncated?: true }
   /** The role that was just lost had been serving, because its request processors are shut down. */
   | { readonly kind: 'has-served' }
   /** The role is lost. `role` is set if the record says which, and `hasNotServed` if it says that too. */
@@ -78,6 +78,7 @@ export type RoleChange =
       readonly kind: 'lost';
       readonly role?: Role;
       readonly hasNotServed?: true;
+      readonly hasTimedOut?: true;
       readonly isAnnouncement?: true;
     }
   /** A critical thread died: the server stops serving, even if it never logs the loss of its role. */

@@ -7,6 +7,7 @@
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Span, instant } from '../../log/instant.ts';
+import type { Known } from '../../log/known.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { membershipOf } from '../../workspace/nodes/membership.ts';
 import type { QuorumMember } from '../../workspace/nodes/quorums.ts';
@@ -22,7 +23,6 @@ import { STATE_TOLERANCE_MS } from './coverage.ts';
 import {
   earliestElection,
   isSilentAt,
-  type Known,
   quorumProvenUntil,
   ServerHistory,
   type State,

@@ -1,5 +1,6 @@
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { type Span, shift } from '../../log/instant.ts';
+import type { Known } from '../../log/known.ts';
 import { runningMaxima } from '../../log/runningTotals.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import { type RolePeriod, servingSince } from '../../workspace/nodes/roles.ts';
@@ -18,8 +19,6 @@ import { differ, processIn } from '../roles/inferredRoles.ts';
 import { periodBegunBy, periodsInRole } from '../roles/periods.ts';
 import { type Absence, mayNotHaveBegun, noticedAt } from './absence.ts';
 import { STATE_TOLERANCE_MS } from './coverage.ts';
-
-export type Known = 'yes' | 'no' | 'unknown';
 
 /** The state of one server at one moment. */
 export interface State {

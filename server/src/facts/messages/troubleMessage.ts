@@ -1,3 +1,4 @@
+import type { Known } from '../../log/known.ts';
 import { EXITING_MS } from '../../log/tolerances.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { statesFailure } from '../../zookeeper/exceptions/failure.ts';
@@ -34,6 +35,8 @@ export interface TroubleMessage extends LogMessage {
   readonly lacksAck: true | undefined;
   /** When that learner had connected again, if the message is about its previous connection. */
   readonly replacedAt?: LogMessage['at'];
+  /** For expiries: whether they took effect. */
+  readonly tookEffect?: Known;
   /** The duration up to this message, or the timeout that expired, if logged. */
   readonly ms: number | undefined;
 }

@@ -65,17 +65,23 @@ export function troubleText(reported: readonly ServerTrouble[], cluster: Cluster
       return withCount(t('{0} ran out of memory', serverList));
     case 'too-many-clients':
       return withCount(t('{0} refused clients (too many connections)', serverList));
-    case 'sessions-expired': {
-      const count = troubles.reduce((sum, trouble) => sum + trouble.count, 0);
-      return count === 1
-        ? t('{0} expired a session', serverList)
-        : t('{0} expired {1} sessions', serverList, count);
-    }
+    case 'sessions-expired':
+      return expiryText(troubles, serverList);
     case 'zxids-used-up':
       return withCount(t('{0} stepped down as leader (zxid rollover)', serverList));
     case 'failed':
       return withCount(t('{0} reported a severe error', serverList));
   }
+}
+
+function expiryText(troubles: readonly TroubleMessage[], serverList: string): string {
+  const effective = troubles.filter(({ tookEffect }) => tookEffect === 'yes');
+  const count = effective.reduce((sum, trouble) => sum + trouble.count, 0);
+  if (count === 1) return t('{0} expired a session', serverList);
+  if (count > 1) return t('{0} expired {1} sessions', serverList, count);
+  return troubles.every(({ tookEffect }) => tookEffect === 'no')
+    ? t('{0} logged expiries that never took effect', serverList)
+    : t('{0} logged expiries that may not have taken effect', serverList);
 }
 
 function learnersOf(troubles: readonly TroubleMessage[], { servers }: Cluster): string {

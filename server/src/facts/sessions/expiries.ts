@@ -1,10 +1,8 @@
 import { instant, type Instant, type Interval, shift } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
-import { doubtFromLostLeadership } from '../../workspace/sessions/sessionLife.ts';
 import { parseSessionId } from '../../zookeeper/ids.ts';
 import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
-import { historyOf } from '../history/history.ts';
 import { recordsInSpan } from '../messages/messagesInBlocks.ts';
 import { sampledSpans } from '../messages/scannedRows.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
@@ -62,6 +60,12 @@ const countLines = (expiries: readonly LoggedExpiries[]): number =>
 export const countLoggedExpiries = (cluster: Cluster, span: Interval): number =>
   countLines(loggedExpiriesIn(cluster, span));
 
+const hasTakenEffect = ({ trouble }: LoggedExpiries): boolean => trouble.tookEffect === 'yes';
+
+/** Counts the expiries in a span or just after it that took effect. */
+export const countEffectiveExpiries = (cluster: Cluster, span: Interval): number =>
+  countLines(loggedExpiriesIn(cluster, span).filter(hasTakenEffect));
+
 export interface ExpiredCount {
   readonly count: number;
   /** True if a leader logged further expiries as it lost its quorum. They may have been committed. */
@@ -69,38 +73,24 @@ export interface ExpiredCount {
 }
 
 /**
- * Counts each session once that expired in some spans, or just after them, if its expiry could be committed. Those of
- * the spans in `except` do not count.
+ * Counts each session once that expired in some spans, or just after them, if its expiry took effect. Those of the
+ * spans in `except` do not count.
  */
 export async function countExpired(
   cluster: Cluster,
   spans: readonly Interval[],
   except: readonly Interval[] = [],
 ): Promise<ExpiredCount> {
-  const { ensemble } = cluster;
   const logged = new Map(
     spans.flatMap((span) => loggedExpiriesIn(cluster, span)).map((expiries) => [expiries.trouble, expiries]),
   );
   for (const { trouble } of except.flatMap((span) => loggedExpiriesIn(cluster, span))) logged.delete(trouble);
-  const committed: LoggedExpiries[] = [];
-  let mayBeMore = false;
-  for (const expiries of logged.values()) {
-    const { uri, at } = expiries.trouble;
-    const doubt = doubtFromLostLeadership({ kind: 'expired', member: ensemble.memberOf(uri), at }, ensemble);
-    if (!doubt && !isAboutToStepDown(expiries, cluster)) committed.push(expiries);
-    else if (!doubt?.isCertain) mayBeMore = true;
-  }
-  return { count: countLines(committed) - (await countRepeats(committed)), mayBeMore };
-}
-
-/** Whether the logs end without a quorum, before the leader that logged some expiries has noticed that. */
-function isAboutToStepDown({ server, trouble }: LoggedExpiries, cluster: Cluster): boolean {
-  const end = cluster.span?.to ?? Infinity;
-  return (
-    end - trouble.at <= server.timeoutMs + 2 * server.pingMs &&
-    server.periods.at(-1)?.role === 'leading' &&
-    historyOf(cluster).at(end).writes === 'no'
-  );
+  const all = [...logged.values()];
+  const committed = all.filter(hasTakenEffect);
+  return {
+    count: countLines(committed) - (await countRepeats(committed)),
+    mayBeMore: all.some(({ trouble }) => trouble.tookEffect === 'unknown'),
+  };
 }
 
 /** The lines of one {@link LoggedExpiries} come within this time of the first, in ms. */

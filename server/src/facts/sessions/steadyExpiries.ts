@@ -29,9 +29,9 @@ const BURST_MINUTES = (3 * 3 * EXPIRY_REACH_MS) / MINUTE_MS;
 
 const minuteOf = ({ at }: TroubleMessage): number => Math.floor(at / MINUTE_MS);
 
-/** Separates the expiries that occur at a steady rate from the others. */
+/** Separates the expiries that occur at a steady rate from the others. Only those that took effect count. */
 export const expiriesOf = cached(({ troubles, logs }: Server): Expiries => {
-  const all = troubles.filter(({ category }) => category === 'sessions-expired');
+  const all = troubles.filter(({ tookEffect }) => tookEffect === 'yes');
   const counts = new Map<number, number>();
   for (const expiry of all) counts.set(minuteOf(expiry), (counts.get(minuteOf(expiry)) ?? 0) + expiry.count);
   const medianFrom = (first: number): number =>

@@ -7,7 +7,7 @@ import { formatServerList, serverName } from '../../facts/names.ts';
 import { isOnlyGcLogs, pausesOfGcOnlyServers } from '../../facts/pauses/gcOnlyServers.ts';
 import { longestOf } from '../../facts/pauses/pauseSeries.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
-import { countLoggedExpiries, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
+import { countEffectiveExpiries, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
 import { quietServersOf } from '../../facts/setup/quietServers.ts';
 import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
@@ -156,7 +156,7 @@ function countedText(cluster: Cluster, { from, to }: Span, { errors, omissions }
         (periods) => periods.filter(({ role }) => role === 'leading' || role === 'following').length,
       ),
     ),
-    bound(countLoggedExpiries(cluster, span), isExpiryCountPartial(cluster, span)),
+    bound(countEffectiveExpiries(cluster, span), isExpiryCountPartial(cluster, span)),
     bound(errors, omissions > 0),
   );
 }

@@ -12,7 +12,7 @@ import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { SessionAnswer, SessionInLogs, SessionLocation, SessionStep } from '../../protocol/session.ts';
 import type { SessionCatalogue, SessionMention as Seen } from '../../workspace/sessions/sessionCatalogue.ts';
-import { memberName } from '../../workspace/sessions/sessionLife.ts';
+import { memberName } from '../../workspace/nodes/memberName.ts';
 import type { SessionStepKind } from '../../log/session.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { HostBoot } from '../../workspace/sessions/hostBoots.ts';

@@ -236,8 +236,8 @@ const encodeTimes = (times: number[], { from, to }: Interval): PackedTimes =>
 const countEvents = ({ servers }: Cluster, span: Interval): Timeline['counted'] =>
   (['sessions-expired', 'disk-slow'] as const).flatMap((kind) => {
     const times = servers.flatMap(({ troubles }) =>
-      troubles.flatMap(({ category, at, count }) =>
-        category === kind ? Array.from({ length: count }, () => at) : [],
+      troubles.flatMap(({ category, at, count, tookEffect = 'yes' }) =>
+        category === kind && tookEffect === 'yes' ? Array.from({ length: count }, () => at) : [],
       ),
     );
     return times.length === 0 ? [] : [{ is: kind, times: encodeTimes(times, span) }];

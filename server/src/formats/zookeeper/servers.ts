@@ -27,7 +27,7 @@ const ROLE_CHANGES: ReadonlyMap<string, RoleChange> = new Map<ScannedKind, RoleC
   ['leader-gave-up', { kind: 'lost', role: 'leading' }],
   ['getting-diff', { kind: 'syncs' }],
   ['snapshot-started', { kind: 'syncs' }],
-  ['truncating-log', { kind: 'syncs' }],
+  ['truncating-log', { kind: 'syncs', isTruncated: true }],
   ['process-ended', { kind: 'end' }],
   ['jvm-exiting', { kind: 'end' }],
   ['start-failed', { kind: 'end', isFromStartup: true }],
@@ -48,7 +48,11 @@ function roleChangeOf(record: LogRecord): RoleChange | undefined {
     case 'serving-began':
       return phaseChange(kind, fields);
     case 'learner-lost-leader':
-      return { kind: 'lost', role: message.includes('observing') ? 'observing' : 'following' };
+      return {
+        kind: 'lost',
+        role: message.includes('observing') ? 'observing' : 'following',
+        ...(exceptionOf(record).includes('Read timed out') && { hasTimedOut: true }),
+      };
     case 'election-decided': {
       const role = message.startsWith('OBSERVING') ? 'observing' : 'following';
       // ZooKeeper 3.4 writes no unit after the election's duration.

@@ -138,7 +138,7 @@ class RoleTracker {
         if (change.isTerse) this.#roleWithoutServingLine = this.#current;
         break;
       case 'syncs':
-        this.#noteSync(at);
+        this.#noteSync(change, at);
         break;
       case 'has-served':
         this.#notePastService();
@@ -196,9 +196,10 @@ class RoleTracker {
    * Serving starts with the sync if the version does not log it. An observer's lines do not show its version,
    * so assume the same.
    */
-  #noteSync(at: Instant): void {
+  #noteSync({ isTruncated }: ChangeOf<'syncs'>, at: Instant): void {
     const current = this.#current;
     if (!current) return;
+    if (isTruncated) current.isTruncated = true;
     if (current === this.#roleWithoutServingLine || current.role === 'observing') current.servingFrom ??= at;
   }
 
@@ -222,7 +223,7 @@ class RoleTracker {
     if (current.role === 'leading' && hasQuorum) current.servingFrom ??= at;
   }
 
-  #loseRole({ role, hasNotServed }: ChangeOf<'lost'>, { at, location }: ChangeLine): void {
+  #loseRole({ role, hasNotServed, hasTimedOut }: ChangeOf<'lost'>, { at, location }: ChangeLine): void {
     const current = this.#current;
     if (current) this.#doubtSync(current, at);
     if (current?.role === 'unknown' && role) {
@@ -230,6 +231,7 @@ class RoleTracker {
       current.beganBefore = true;
       current.note = t('inferred from the line that ends this role; its start is not in this log');
     }
+    if (hasTimedOut && current && current.role === role) current.endsInTimeout = true;
     // A role that began before the log would count as serving.
     if (hasNotServed) delete current?.beganBefore;
     if (this.#failure && current?.role !== 'unknown') this.#fail(at, location);

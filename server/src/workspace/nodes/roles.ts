@@ -31,6 +31,10 @@ export interface RolePeriod {
   readonly silentSince?: Instant;
   /** For `down`: set if a process could not start because another one held its port. */
   readonly isPortTaken?: true;
+  /** For a learner: set if it truncated its log, because it had transactions that its new leader lacked. */
+  readonly isTruncated?: true;
+  /** For a learner: set if it timed out waiting for its leader. */
+  readonly endsInTimeout?: true;
   /** Set if other processes failed to start while this one ran. */
   readonly hasSecondStart?: true;
   /** Set if it follows the death of a critical thread. The server may never have begun an election. */

@@ -1,0 +1,2 @@
+/** An answer that the logs may leave open. */
+export type Known = 'yes' | 'no' | 'unknown';
