@@ -1,6 +1,6 @@
 import type { History, Moment } from '../../server/src/facts/history/history.ts';
 import { runsWhere } from '../../server/src/facts/history/history.ts';
-import type { Known } from '../../server/src/facts/history/serverHistory.ts';
+import type { Known } from '../../server/src/log/known.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 
 /** Servers log one event up to this far apart, in ms. */
