@@ -20,7 +20,7 @@ export function restartToReconnect(
           formatServerList(out),
         )
       : t(
-          'Once the network works, restart each of {0} that is still out. Their votes got no answer, and a restart opens new election connections.',
+          'Once the network works, restart each of {0} that is still out. Its votes got no answer.',
           formatServerList(out),
         );
   return { ...step, text };

@@ -74,6 +74,6 @@ async function asCauseOfBurst(
   const { id, kind } = isGc ? gcPause : frozen;
   const finding = await (isGc
     ? describeGcPause(pause, pause.server, cluster)
-    : describeFreeze(pause, pause.server));
+    : describeFreeze(pause, pause.server, cluster));
   return hedged({ id, kind, ...withAssumption({ ...finding, evidence }, cluster) });
 }

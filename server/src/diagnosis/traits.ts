@@ -17,6 +17,9 @@ import { applicationPause } from './rules/pauses/applicationPause.ts';
 import { frozen } from './rules/pauses/frozen.ts';
 import { stillSilent } from './rules/pauses/stillSilent.ts';
 import { closedCleanly } from './rules/sessions/closedCleanly.ts';
+import { lostConnection } from './rules/unknown/lostConnection.ts';
+import { missingLog } from './rules/unknown/missingLog.ts';
+import { noAck } from './rules/unknown/noAck.ts';
 
 export { categoryOf, isNetworkFault } from '../protocol/causeTraits.ts';
 
@@ -84,6 +87,10 @@ export const explainsErrors = (cause: Cause): boolean =>
 
 export const lacksRootCause = (cause: Cause): boolean =>
   isUnknownCause(cause) || traitsOf(cause).lacksRootCause === true;
+
+/** Whether servers lost a connection, by a fault of the network or for an unknown reason. */
+export const isLostConnection = (cause: Cause): boolean =>
+  cause.kind === 'network' || [lostConnection.id, missingLog.id, noAck.id].some((id) => id === cause.id);
 
 export const isAggravating = (cause: Cause): boolean => traitsOf(cause).isAggravating === true;
 

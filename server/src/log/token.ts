@@ -29,6 +29,8 @@ export interface Explanation {
   readonly links?: readonly string[];
   /** The start and end of the event, if it has a duration. The hover converts both with the log's clock. */
   readonly eventPeriod?: { readonly start: Stamp; readonly end: Stamp };
+  /** The length of a GC pause, which the hover ranks among all pauses of its JVM. */
+  readonly pauseMs?: number;
   /** How many rows come before those times. */
   readonly rowsBeforeTimes?: number;
   /**

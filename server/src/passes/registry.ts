@@ -2,6 +2,7 @@ import { clientLines, clientLinesOfParts } from './clientLines.ts';
 import { indexOfParts, indexPass } from './indexLog.ts';
 import { warningTimes } from './warningTimes.ts';
 import type { Pass } from './pass.ts';
+import { pauseLengths } from './pauseLengths.ts';
 import { scanLog } from './scanLog.ts';
 import { serverFacts } from './serverFacts.ts';
 import { serverMessages } from './serverMessages.ts';
@@ -13,6 +14,7 @@ const registered = {
   clientLinesOfParts,
   index: indexPass,
   indexOfParts,
+  pauseLengths,
   warningTimes,
   scanLog,
   serverFacts,

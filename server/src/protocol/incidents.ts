@@ -279,6 +279,8 @@ export interface IncidentFields extends WithTraffic, Title, Description, WithVer
   effect: string;
   /** The first two parts of `effect`, as one phrase. */
   shortEffect?: string;
+  /** For a lost connection or a freeze: sentences about the causes that the logs rule out. */
+  ruledOut?: string[];
   /** A few lines that prove it, in time order. */
   lines: IncidentLine[];
   /** In a report, for the findings of its summary: up to three unusual rows around it. */

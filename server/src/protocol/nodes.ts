@@ -1,3 +1,4 @@
+import type { PauseStatistics } from './pauseStatistics.ts';
 import type { ClusterHistory } from './cluster.ts';
 import type { LogTimeZone } from './correlation.ts';
 import type { RecordLocation } from './recordLocation.ts';
@@ -73,6 +74,8 @@ export interface Node {
   /** In ticks. */
   initLimit?: number;
   syncLimit?: number;
+  /** Of all pauses in its GC logs. Only the terminal's answer has it. */
+  gcPauses?: PauseStatistics;
   roles: NodeRole[];
   /** Its role when its logs end. Absent if unknown. */
   last?: LastRole;

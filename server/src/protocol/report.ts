@@ -1,3 +1,4 @@
+import type { PauseStatistics } from './pauseStatistics.ts';
 import type {
   Change,
   EnsembleName,
@@ -126,6 +127,8 @@ export interface ReportedPauses {
   count: number;
   /** Absent if there was none. */
   longest?: { from: number; to: number; text: string };
+  /** Of all pauses in its GC logs, whatever period the report has. */
+  statistics?: PauseStatistics;
 }
 
 export interface ReportedLine extends LineLocation {

@@ -18,6 +18,7 @@ import { trafficNear } from '../../protocol/traffic.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { withRuledOut } from '../findings/ruledOut.ts';
 import { omissionNotes, withOmissions } from '../incidents/omissions.ts';
 import { type FoundProblems, prepareProblems } from '../incidents/problems.ts';
 import { withVerdicts } from '../verdict/verdict.ts';
@@ -53,12 +54,13 @@ export async function withWhatHappened(
   const nearbyIncidents = await incidents.within({ from: at, to });
   const disruption = await disruptionAt(pivot, incidents, snapshot, control);
   const found = await findingAt(pivot, disruption, incidents, snapshot, control);
-  const [incident] = await withVerdicts(
+  const concluded = await withVerdicts(
     found ? [withOccurrenceLink(found, await prepareProblems(incidents, snapshot))] : [],
     nearbyIncidents,
     snapshot,
     control,
   );
+  const [incident] = await withRuledOut(concluded, cluster, control);
   // The first and last occurrence of a problem say nothing about this one.
   const isProblem = incident?.findingType === 'occurrence';
   const extent = (isProblem ? undefined : incident) ?? window;

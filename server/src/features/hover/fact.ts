@@ -6,6 +6,7 @@ import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
+import { pauseRankText } from './pauseRank.ts';
 import { explainPing } from './ping.ts';
 import { type Popup, renderCard, type PopupRow } from './popup.ts';
 import { describeValueChange } from './valueChange.ts';
@@ -18,8 +19,10 @@ export function explainWithoutContext(
   explanation: Explanation,
   popup: Popup | undefined,
 ): string | undefined {
-  const { eventPeriod, at, series, ping } = explanation;
-  return eventPeriod || at !== undefined || series || ping ? undefined : renderCard(explanation, popup);
+  const { eventPeriod, at, series, ping, pauseMs } = explanation;
+  const needsClock = eventPeriod !== undefined || at !== undefined;
+  const needsOtherLines = series !== undefined || ping !== undefined || pauseMs !== undefined;
+  return needsClock || needsOtherLines ? undefined : renderCard(explanation, popup);
 }
 
 /** Formats a time. A damaged log may report a duration that leads to an invalid date. */
@@ -60,7 +63,9 @@ export function explainFact(
   const change = series && describeValueChange(series, line, context);
   const changes: [string, string][] = change === undefined ? [] : [[t('Change'), change]];
   const pingCard = ping && recordContext && explainPing(ping, recordContext.record, context);
-  const details: PopupRow[] = [...rows.toSpliced(rowsBeforeTimes, 0, ...times), ...changes];
+  const rank = context.otherLogs?.pauseRank;
+  const ranks: PopupRow[] = rank ? [[t('Rank'), pauseRankText(rank)]] : [];
+  const details: PopupRow[] = [...ranks, ...rows.toSpliced(rowsBeforeTimes, 0, ...times), ...changes];
   return renderCard(
     { ...explanation, ...pingCard, rows: [...(pingCard?.rows ?? []), ...details] },
     context.popup,

@@ -3,6 +3,7 @@ import type { ConnectionHistory } from '../../facts/links/connectionHistory.ts';
 import type { PacketSelection } from '../../protocol/wireshark.ts';
 import type { AddressOwner } from '../../workspace/nodes/addressBook.ts';
 import type { EpochInfo } from './epoch.ts';
+import type { PauseRank } from './pauseRank.ts';
 import type { PingGc } from './pingDelay.ts';
 
 /**
@@ -22,6 +23,7 @@ export interface OtherLogsInfo {
   readonly epoch?: EpochInfo;
   /** The GC pauses during a ping. Absent if the ping is shorter than the shortest relevant pause. */
   readonly pingGc?: PingGc;
+  readonly pauseRank?: PauseRank | undefined;
   /** Returns the display name of a log. */
   readonly nameOf: (uri: string) => string;
   /** Builds the link that copies a filter for these packets. Present if the editor has the command. */

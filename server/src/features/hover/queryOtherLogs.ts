@@ -13,6 +13,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { tokenAt } from '../document/lineSource.ts';
 import { findEpoch } from './epoch.ts';
 import type { OtherLogsInfo } from './otherLogsInfo.ts';
+import { rankPause } from './pauseRank.ts';
 import { gcDuringPing } from './pingDelay.ts';
 
 type LocatedToken = NonNullable<ReturnType<typeof tokenAt>>;
@@ -54,7 +55,8 @@ export async function queryOtherLogs(
     const history = incidentsIfReady(snapshot.forLog(log.uri))?.history;
     return logEnsemble ? { ...base, epoch: findEpoch(logEnsemble, epoch, history) } : base;
   }
-  const ping = token.kind === 'fact' ? token.explanation.ping : undefined;
+  const { ping, pauseMs } = token.kind === 'fact' ? token.explanation : {};
+  if (pauseMs !== undefined) return { ...base, pauseRank: await rankPause(pauseMs, log.uri, snapshot) };
   if (ping && ping.durationMs >= MIN_PAUSE_MS && stamp !== undefined && Number.isFinite(stamp))
     return { ...base, pingGc: await gcDuringPing(snapshot, log, ping, stamp) };
   return base;

@@ -16,6 +16,7 @@ import { findChanges, withVerdicts as judgeChanges } from '../findings/changes.t
 import { withClientImpact } from '../findings/clientImpact.ts';
 import { withPlannedRestarts } from '../findings/plannedRestarts.ts';
 import { findRecurrences, withComparisons } from '../findings/recurrences.ts';
+import { withRuledOut } from '../findings/ruledOut.ts';
 import { summarise } from '../findings/summary.ts';
 import { listUnreadFiles } from '../logs/unread.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
@@ -113,7 +114,11 @@ async function incidentsOfEnsemble(
     control,
   );
   const concluded = await withVerdicts([...described, ...problems], requested, snapshot, control);
-  const concludedIncidents = concluded.filter((finding) => finding.findingType === 'incident');
+  const concludedIncidents = await withRuledOut(
+    concluded.filter((finding) => finding.findingType === 'incident'),
+    cluster,
+    control,
+  );
   const recurring = await withComparisons(
     await findRecurrences(described, requested, { from, to }),
     { incidents: concludedIncidents, problems },

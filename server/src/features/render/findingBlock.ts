@@ -77,7 +77,7 @@ export function findingBlock(group: FindingGroup, outputStyle: OutputStyle, numb
       ...clues,
       ...(style.isBrief ? beforeField(group, style) : folded),
       ...asPart('evidence', quoteField(t('Evidence'), evidence)),
-      ...listField(t('Ruled out'), recurrence?.ruledOut ?? []),
+      ...listField(t('Ruled out'), ruledOutOf(group)),
       ...(recurrence ? [] : trafficGapField(example)),
       ...adviceFields({ ...example, cause }, repairPlaceIn(style)),
     ],
@@ -85,6 +85,15 @@ export function findingBlock(group: FindingGroup, outputStyle: OutputStyle, numb
       folded: [...repairField(cause), ...folded, ...quoteField(t('All evidence'), isCut ? story : [])],
     }),
   };
+}
+
+/** What is ruled out for one incident says nothing about the others of its group. */
+function ruledOutOf({ example, incidents, recurrence }: FindingGroup): string[] {
+  if (recurrence) return recurrence.ruledOut;
+  if (example.findingType === 'problem') return [];
+  return (example.ruledOut ?? []).filter((text) =>
+    incidents.every(({ ruledOut }) => ruledOut?.includes(text)),
+  );
 }
 
 function repairPlaceIn({ isFull, isBrief, lacksFolds }: OutputStyle): RepairPlace {

@@ -5,6 +5,7 @@ import type { Report, ReportedPauses, ReportedServer } from '../../protocol/repo
 import { formatDelta, formatSpan } from '../../protocol/spans.ts';
 import { type OutputBlock, listSection } from '../render/blocks.ts';
 import { evidenceQuote, type OutputStyle, quoteSection } from '../render/incidentBlocks.ts';
+import { pauseStatisticsText } from '../text/pauseStatistics.ts';
 
 /**
  * Builds the appendix: time zones and clocks, unread files, and details of each server. Its title flags
@@ -61,12 +62,13 @@ function clockSection({ clocks }: Report, nameOf: OutputStyle['nameOf']): Output
 }
 
 function pausesText(
-  { node: id, writerName: node = id, words, count, longest }: ReportedPauses,
+  { node: id, writerName: node = id, words, count, longest, statistics }: ReportedPauses,
   time: OutputStyle['time'],
 ): string {
-  const text = longest
+  const inPeriod = longest
     ? longestPauseText(count, durationText(longest), time(longest.from), longest.text)
     : words;
+  const text = statistics ? t('{0}. Whole GC log: {1}', inPeriod, pauseStatisticsText(statistics)) : inPeriod;
   return node === undefined ? text : t('{0}: {1}', node, text);
 }
 

@@ -12,6 +12,7 @@ import { formatMoment } from '../../log/zone.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
 import type { Report, ReportedIncident, ReportSubject } from '../../protocol/report.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { summarise } from '../findings/summary.ts';
@@ -231,8 +232,8 @@ async function ensembleReport(
     clients: (await clientLanes(snapshot, diagnosed, control))
       .map(({ name, disruptions }) => ({ name, disruptions: disruptions.filter(isWithin) }))
       .filter(({ disruptions }) => disruptions.length > 0),
-    pauses: verdicts.map((verdict) =>
-      toReportedPauses(decidePause(verdict, { ensemblePauses: serverPauses }), span),
+    pauses: await mapConcurrently(verdicts, 1, (verdict) =>
+      toReportedPauses(decidePause(verdict, { ensemblePauses: serverPauses }), span, cluster.logs, control),
     ),
     connections: lostConnections(incidents, cluster, span),
     clocks: cluster.logs.map(toReportedClock),

@@ -1,5 +1,6 @@
 // Converts servers, pauses and clocks to the plain data of a report.
 import { isAnonymous, type Server, type ServerPause } from '../../facts/cluster.ts';
+import { readPauseLengths, statisticsOf } from '../../facts/pauses/pauseStatistics.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
@@ -7,6 +8,7 @@ import { formatMoment } from '../../log/zone.ts';
 import type { GcVerdict, Highlight } from '../../protocol/correlation.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import type { ReportedClock, ReportedLine, ReportedPauses, ReportedServer } from '../../protocol/report.ts';
+import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { highlightsIn } from '../correlate/highlights.ts';
 import { toProtocolPause } from '../correlate/whatHappened.ts';
@@ -34,10 +36,15 @@ export function toReportedServer(
   };
 }
 
-export function toReportedPauses(
-  { node, writerName, words, pauses }: GcVerdict,
+/** Rejects with the signal's reason. */
+export async function toReportedPauses(
+  { node, writerName, words, pauses, logs }: GcVerdict,
   span: Interval,
-): ReportedPauses {
+  allLogs: readonly DatedLog[],
+  control: TaskControl,
+): Promise<ReportedPauses> {
+  const gcLogs = allLogs.filter(({ log }) => logs.includes(log.uri));
+  const statistics = statisticsOf(await readPauseLengths(gcLogs, control));
   const within = pauses.filter(({ from, to }) => to >= span.from && from <= span.to);
   const [longest] = [...within].sort((a, b) => b.to - b.from - (a.to - a.from));
   return {
@@ -46,6 +53,7 @@ export function toReportedPauses(
     words,
     count: within.length,
     ...(longest ? { longest: { from: longest.from, to: longest.to, text: longest.text } } : {}),
+    ...(statistics && { statistics }),
   };
 }
 

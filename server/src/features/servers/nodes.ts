@@ -3,6 +3,8 @@ import type { Cluster } from '../../facts/cluster.ts';
 import { type History, historyOf, outagesIn } from '../../facts/history/history.ts';
 import { serverName } from '../../facts/names.ts';
 import { type ServerOutage, peerReportOf } from '../../facts/outages/outages.ts';
+import { splitGcLogsByProcess } from '../../facts/pauses/otherProcesses.ts';
+import { readPauseLengths, statisticsOf } from '../../facts/pauses/pauseStatistics.ts';
 import { clusterOfRoles } from '../../facts/readCluster.ts';
 import { isGap, lastPeriod, periodBegunBy } from '../../facts/roles/periods.ts';
 import { isAlwaysStandalone } from '../../facts/roles/quietStandalone.ts';
@@ -17,6 +19,7 @@ import { roleLabel } from '../../protocol/member.ts';
 import type { EnsembleNodes, Node, NodeRole, NodesAnswer } from '../../protocol/nodes.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import { withUnknownEnds } from '../../workspace/nodes/deaths.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import { factsInWholeLog } from '../../workspace/nodes/logFacts.ts';
@@ -64,6 +67,19 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
     pending: partlyReadLogs.map(({ uri }) => uri),
     unread: listUnreadFiles(snapshot),
   };
+}
+
+/** Adds the statistics of each server's GC pauses, for which its GC logs are read in full. */
+export async function withGcPauses(answer: NodesAnswer, snapshot: Snapshot): Promise<NodesAnswer> {
+  const { roster } = await snapshot.ensemble();
+  const logs = distinctLogs(await snapshot.datedLogs(), roster.copies);
+  const withPauses = async (node: Node): Promise<Node> => {
+    const uris = new Set(node.logs);
+    const { own } = splitGcLogsByProcess(logs.filter(({ log }) => uris.has(log.uri)));
+    const gcPauses = statisticsOf(await readPauseLengths(own));
+    return gcPauses ? { ...node, gcPauses } : node;
+  };
+  return { ...answer, nodes: await mapConcurrently(answer.nodes, 1, withPauses) };
 }
 
 async function nodesOfEnsemble(snapshot: Snapshot, signal: AbortSignal | undefined): Promise<EnsembleNodes> {

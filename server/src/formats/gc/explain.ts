@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import type { Stamp } from '../../log/instant.ts';
 import type { Explanation, ExplanationRow } from '../../log/token.ts';
+import { formatGcTime } from '../../log/gcTime.ts';
 import { lookUp } from '../lookUp.ts';
 import { causeMeaning } from './causes.ts';
 import {
@@ -12,7 +13,7 @@ import {
   OLD_GENERATION,
 } from './gcEvent.ts';
 import { phaseMeaning } from './phases.ts';
-import { formatChange, formatGcTime, formatKilobytes } from './quantities.ts';
+import { formatChange, formatKilobytes } from './quantities.ts';
 import { eventSpan } from './records.ts';
 import { safepointMeaning } from './safepoints.ts';
 
@@ -35,6 +36,7 @@ export function explainGcEvent(event: GcEvent, stamp: Stamp): Explanation {
     rows: rowsOf(event),
     ...(notes.length > 0 && { notes }),
     ...(eventPeriod && { eventPeriod }),
+    ...(event.kind === 'pause' && event.durationMs !== undefined && { pauseMs: event.durationMs }),
   };
 }
 

@@ -54,12 +54,6 @@ export function lastHeapUsage(text: string): HeapChange | undefined {
   };
 }
 
-/** Formats a duration: `1.188 s`, `6.1 ms` or `0.05 ms`. */
-export function formatGcTime(ms: number): string {
-  if (ms >= 99.95) return `${(ms / 1000).toFixed(3)} s`;
-  return ms >= 0.95 ? `${ms.toFixed(1)} ms` : `${Number(ms.toPrecision(2))} ms`;
-}
-
 /** Formats a size in units of 1024, as the JVM does: `1427 MB`, `4.8 MB` or `954 KB`. */
 export function formatKilobytes(kb: number): string {
   if (Math.abs(kb) < 1024) return `${Math.round(kb)} KB`;

@@ -1,9 +1,10 @@
 import { t } from '#translate';
 import { NO_STAMP, type Stamp, stamp as stampOf } from '../../log/instant.ts';
 import type { Fields, FieldValue, Level, LogRecord } from '../../log/record.ts';
+import { formatGcTime } from '../../log/gcTime.ts';
 import { causeMeaning } from './causes.ts';
 import type { GcEvent } from './gcEvent.ts';
-import { formatChange, formatGcTime } from './quantities.ts';
+import { formatChange } from './quantities.ts';
 
 /** A longer pause gets a warning: it takes a noticeable part of ZooKeeper's 2000 ms tick. */
 export const NOTABLE_MS = 200;

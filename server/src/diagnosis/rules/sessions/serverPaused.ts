@@ -61,7 +61,9 @@ async function describePause(
   const behind = disruption.outages.find(
     ({ origin }) => origin.server === server && origin.pause && overlapMs(origin.pause, pause) > 0,
   );
-  const pauseFix = behind ? undefined : await (cause === 'gc' ? gcFix(pause, cluster) : freezeFix(pause));
+  const pauseFix = behind
+    ? undefined
+    : await (cause === 'gc' ? gcFix(pause, cluster) : freezeFix(pause, cluster));
   return {
     certainty: location ? 'proven' : 'likely',
     ...(cause === 'gc' && { kind: 'jvm-pause' }),

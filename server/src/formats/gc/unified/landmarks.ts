@@ -1,6 +1,6 @@
 import { t } from '#translate';
+import { formatGcTime } from '../../../log/gcTime.ts';
 import type { GcEvent } from '../gcEvent.ts';
-import { formatGcTime } from '../quantities.ts';
 
 /** A thread that waits this long for memory noticeably delays a request. */
 const LONG_STALL_MS = 200;
