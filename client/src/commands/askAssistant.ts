@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type CorrelateParams, type PromptSubject, requests } from '#protocol';
+import { type CorrelateParams, type PromptSubject, requests, type Surroundings } from '#protocol';
 import { isHandledLog } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
 import { withProgress } from '../connection/serverRequests.ts';
@@ -74,7 +74,7 @@ function subjectInEditor(services: Services): PromptSubject | undefined {
   // A search leaves a word selected, and its line alone would lack the other logs.
   const text = selection.isSingleLine && isHandledLog(document) ? undefined : selectedLines(editor);
   return text?.trim()
-    ? { lines: { source: 'selection', text } }
+    ? { lines: { source: 'selection', text }, surroundings: surroundingsOf(editor, text) }
     : { around: paramsAt(services, { uri: document.uri, line: selection.active.line }) };
 }
 
@@ -89,3 +89,17 @@ const chatHost = (): ChatHost => ({
       .map((document) => document.getText()),
   copy: (text) => vscode.env.clipboard.writeText(text),
 });
+
+/** A pod's description has fewer lines. */
+const SURROUNDING_LINES = 2_000;
+
+function surroundingsOf({ document, selection }: vscode.TextEditor, text: string): Surroundings {
+  const linesBetween = (from: number, to: number): string[] =>
+    Array.from({ length: to - from }, (_, index) => document.lineAt(from + index).text);
+  const first = selection.start.line;
+  const end = first + text.trimEnd().split('\n').length;
+  return {
+    above: linesBetween(Math.max(0, first - SURROUNDING_LINES), first),
+    below: linesBetween(end, Math.min(document.lineCount, end + SURROUNDING_LINES)),
+  };
+}

@@ -1,4 +1,5 @@
 // Decides which logs a pod has, and which of its fields are saved.
+import { withoutCommands } from '../zookeeper/kubernetes/repeatedCommands.ts';
 
 export interface KubernetesList<Item> {
   readonly items: readonly Item[];
@@ -67,19 +68,6 @@ const SECRET_FIELDS = new Set([
 ]);
 /** Dates a rollout. Other annotations can hold a copy of the whole manifest. */
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt';
-
-/**
- * How the kubelet repeats the command of a probe or a hook in a message. A long message is cut, so the closing
- * text may be missing.
- */
-const REPEATED_COMMANDS = [
-  /(?<=\bcommand (?:timed out: )?")(?:[^"\\]|\\.?)*/gs,
-  /(?<=\bcommand ').*?(?=' exited with |$)/gs,
-  /(?<=\bhook \(\[).*?(?=\]\) for Container |$)/gs,
-];
-
-const withoutCommands = (message: string): string =>
-  REPEATED_COMMANDS.reduce((text, command) => text.replace(command, '***'), message);
 
 /** A replacer for `JSON.stringify`. */
 export function withoutSecrets(key: string, value: unknown): unknown {

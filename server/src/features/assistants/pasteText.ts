@@ -1,10 +1,13 @@
 // Pasted lines as text for an assistant: their findings, and as many of the lines as fit.
 import { t } from '#translate';
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
+import { withoutDescriptions } from '../../files/reportedStates.ts';
 import { wrapperOf } from '../../formats/detect.ts';
+import { areSame } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { maskSecretsExcept } from '../../log/secrets.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
+import type { Surroundings } from '../../protocol/assistants.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import { type IncidentsAnswer, latestFindingOf, otherNotes } from '../../protocol/incidents.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
@@ -34,6 +37,8 @@ const MAX_ROWS = 800;
 const MAX_MASKED_LINES = 10_000;
 /** So many last lines come before the warnings. */
 const END_LINES = 8;
+/** So many states and events of pods come before all other lines. */
+const MAX_STATES = 12;
 const STACK_FRAME = /^\s*(?:at [\w.$/<>@-]{1,300} ?\(|\.\.\. \d+ (?:more|common))/;
 const EXCEPTION = /(?:Exception|[a-z]Error)(?::|\s|#012|$)|Caused by: /;
 const LEVEL = /\b(?:WARN|ERROR|FATAL)\b/;
@@ -58,16 +63,23 @@ export async function pasteText(
   name: string,
   settings: Settings,
   control: TaskControl,
+  surroundings?: Surroundings,
 ): Promise<string> {
   const original = withoutKeyBodies(text.trimEnd().split(/\r?\n/), settings);
   const mask = settings.masksSecrets ? maskerOfLines(original.slice(0, MAX_MASKED_LINES)) : String;
   const maskLine = (line = ''): string => mask(line.slice(0, MAX_TEXT_LENGTH));
+  const maskFirst = (all: readonly string[]): string[] =>
+    all.map((line, index) => (index < MAX_MASKED_LINES ? maskLine(line) : line));
   // Masking comes first, because a finding cuts its quotations.
-  const lines = original.map((line, index) => (index < MAX_MASKED_LINES ? maskLine(line) : line));
-  const snapshot = await snapshotOfText(name, `${lines.join('\n')}\n`, settings);
+  const masked = maskFirst(original);
+  const snapshot = await snapshotOfText(name, `${masked.join('\n')}\n`, settings);
+  const shareable = await withoutDescriptionsAmid(original, surroundings);
+  const hasDescription = !areSame(shareable, original);
+  const lines = hasDescription ? maskFirst(shareable) : masked;
   const { shown } = await prepareForDisplay(await incidents(snapshot, { isBrief: true }, control), snapshot);
   const style = outputStyleFor(mostCommonZone(await snapshot.ensemble(control.signal)), snapshot.nameOf);
-  const findings = findingsText(findingBlocks(shown, style), otherNotes(shown), mask);
+  const leftOut = hasDescription ? [t('Of a pod or a container, only the states and events are shown.')] : [];
+  const findings = findingsText(findingBlocks(shown, style), [...leftOut, ...otherNotes(shown)], mask);
   const room = MAX_TEXT_LENGTH - findings.length;
   const wanted = withoutFurtherFrames(lines);
   const rowOf = (at: number, maxLength?: number): string =>
@@ -83,7 +95,8 @@ export async function pasteText(
 
   const { nearestFirst } = await warningKindsAround(timeInQuestion(shown), snapshot, control, Infinity);
   const kinds = inDocumentLines(nearestFirst, snapshot).map(({ line }) => line);
-  const chosen = byPriority(lines, wanted, kinds).slice(0, MAX_ROWS);
+  const states = wanted.filter((at) => shareable[at] !== original[at]).slice(-MAX_STATES);
+  const chosen = [...new Set([...states, ...byPriority(lines, wanted, kinds)])].slice(0, MAX_ROWS);
   const rows = firstThatFit(
     chosen.map((at) => ({ at, text: rowOf(at) })),
     room,
@@ -94,6 +107,14 @@ export async function pasteText(
     lines.length,
   );
   return [findings, heading, ...rows].join('\n').trim();
+}
+
+async function withoutDescriptionsAmid(
+  lines: readonly string[],
+  { above, below }: Surroundings = { above: [], below: [] },
+): Promise<string[]> {
+  const all = await withoutDescriptions([...above, ...lines, ...below]);
+  return all.slice(above.length, above.length + lines.length);
 }
 
 /** Lists the indices of the lines to quote. Behind a container's prefix, each source has its own stack traces. */

@@ -1,7 +1,7 @@
 // The text that a user hands to an assistant. We send it nowhere.
 import { t } from '#translate';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
-import type { PromptSubject } from '../../protocol/assistants.ts';
+import type { PromptSubject, Surroundings } from '../../protocol/assistants.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { FindingAtLine, ListedFinding, Problem } from '../../protocol/incidents.ts';
@@ -29,6 +29,7 @@ export async function promptAbout(subject: PromptSubject, context: ToolContext):
       subject.lines.source,
       context.snapshot.settings,
       context.control,
+      subject.surroundings,
     );
   if ('around' in subject)
     return promptOfCorrelation(await finalCorrelation(context, subject.around), context);
@@ -83,4 +84,5 @@ export const promptOfPaste = async (
   name: string,
   settings: Settings,
   control: TaskControl = {},
-): Promise<string> => withQuestion(await pasteText(text, name, settings, control), settings);
+  surroundings?: Surroundings,
+): Promise<string> => withQuestion(await pasteText(text, name, settings, control, surroundings), settings);

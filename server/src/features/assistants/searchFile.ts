@@ -1,11 +1,12 @@
 import { ALL_TIME } from '../../facts/messages/messages.ts';
+import { readLines } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { partAt } from '../../files/partAt.ts';
+import { withoutDescriptions } from '../../files/reportedStates.ts';
 import { searchLog } from '../../files/searchLog.ts';
 import type { Endpoint } from '../../log/endpoint.ts';
 import type { Span } from '../../log/instant.ts';
 import type { ProtocolRecord } from '../../protocol/records.ts';
-import { readLineByNumber } from '../../reading/records/lineText.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
 import { MAX_NEEDLE_BYTES } from '../../reading/search/findText.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -23,6 +24,8 @@ export const MAX_SEARCH_BYTES = MAX_NEEDLE_BYTES;
 const MAX_KEPT = 40;
 /** The maximum number of matches counted in a binary file, which must be decoded to count them. */
 const MAX_DECODED = 20_000;
+/** How many lines below a match are read, to see whether it is part of a pod's description. */
+const MAX_DESCRIPTION_LINES = 2_000;
 
 /** The matches in one file. */
 export interface FileMatches {
@@ -97,8 +100,10 @@ async function recordOfLine(
   if (!record) return undefined;
   const converted = toProtocolRecord({ file: uri, ...dated }, record);
   if (line === record.line && showsMatch(converted, texts)) return converted;
-  const message = (await log.read((source) => readLineByNumber(source, timeIndex, line))) ?? record.message;
-  return { ...converted, line, message };
+  // The description of a pod may follow a record in a terminal's output.
+  const lines = await readLines(log, record.line, Math.min(record.endLine, line + MAX_DESCRIPTION_LINES));
+  const message = (await withoutDescriptions(lines))[line - record.line] ?? record.message;
+  return message === '' ? undefined : { ...converted, line, message };
 }
 
 /**
@@ -122,7 +127,10 @@ export async function withRecordsOf(
       if (records.length >= MAX_KEPT) continue;
       const converted = toProtocolRecord({ file: source.log.uri, ...source }, record);
       if (written.length === 0) records.push({ ...converted, message: rowText(source, { record, lines }) });
-      for (const [index, message] of written.slice(0, MAX_KEPT))
+      const shareable = await withoutDescriptions(lines);
+      for (const [index, message] of written
+        .filter(([at, line]) => shareable[at] === line)
+        .slice(0, MAX_KEPT))
         records.push(
           index === 0 && showsMatch(converted, texts)
             ? converted

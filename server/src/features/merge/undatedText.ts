@@ -1,6 +1,6 @@
 import { t } from '#translate';
-import { reportedText } from '../../files/kubernetes/readOutput.ts';
 import type { LogFile } from '../../files/logFile.ts';
+import { isDescription, reportedLines, withoutDescriptions } from '../../files/reportedStates.ts';
 import { plainText } from '../../log/copiedText.ts';
 import type { UndatedMatch } from '../../protocol/merged.ts';
 import { readBlock } from '../../reading/records/block.ts';
@@ -47,7 +47,7 @@ export async function searchUndatedText(
     await yielder.yieldIfDue();
     const bytes = await read?.().catch(() => undefined);
     if (!bytes) skipped.push(nameOf(uri));
-    const lines = bytes?.length ? plainText(decodeText(bytes)).split(/\r?\n/) : [];
+    const lines = bytes?.length ? await withoutDescriptions(plainText(decodeText(bytes)).split('\n')) : [];
     for (const [line, isMatch] of (await grep.test(lines)).entries()) {
       if (isMatch) matching.add(nameOf(uri));
       if (isMatch && ++count <= MAX_MATCHES)
@@ -79,8 +79,8 @@ function undatedTexts(
     if (convertedUri === undefined && !ONLY_A_NUMBER.test(uri))
       texts.set(
         uri,
-        attachment?.kind === 'kubernetes' && filter.admitsUndated
-          ? () => reportedText(attachment)
+        attachment && isDescription(attachment) && filter.admitsUndated
+          ? async () => Buffer.from((await reportedLines(attachment)).join('\n'))
           : attachment && whole(attachment),
       );
   // These are named with their own reasons.

@@ -6,7 +6,7 @@ import { plainText, withoutMargin } from '../../log/copiedText.ts';
 import { bytesAt, yieldingSource } from '../../reading/source/byteSource.ts';
 import { eachLine, MAX_LINE_BYTES } from '../../reading/text/lines.ts';
 import { MAX_ITEM_LENGTH, ObjectListReader, objectSyntaxOf } from '../../zookeeper/kubernetes/objectLists.ts';
-import { endEvents, eventText, type KubernetesOutput } from '../../zookeeper/kubernetes/output.ts';
+import type { KubernetesOutput } from '../../zookeeper/kubernetes/output.ts';
 import { TableReader } from '../../zookeeper/kubernetes/tables.ts';
 import type { Attachment } from '../attachment.ts';
 
@@ -67,15 +67,3 @@ export const readKubernetesOutput = cachedAsync(({ read, margin }: Attachment) =
     return { ...output, ...(problem && { problem }) };
   }),
 );
-
-/** Returns a file's text with only what Kubernetes reported, so that a search finds nothing of a pod's environment. */
-export async function reportedText(file: Attachment): Promise<Buffer> {
-  const { events, pods } = await readKubernetesOutput(file);
-  const ends = pods.flatMap((pod) =>
-    pod.containers.flatMap((container) => container.ends.flatMap((end) => endEvents(pod, container, end))),
-  );
-  const lines: string[] = [];
-  for (const event of [...events, ...ends])
-    lines[event.line] = `${lines[event.line] ?? ''} ${event.kind}/${event.name} ${eventText(event)}`;
-  return Buffer.from(lines.join('\n'));
-}

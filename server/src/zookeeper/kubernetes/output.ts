@@ -1,6 +1,7 @@
 // What is kept of kubectl's output. It has no field for a pod's environment or command, which may hold secrets.
 import { withoutColourCodes } from '../../log/copiedText.ts';
 import { parseVersion, type Version } from '../version.ts';
+import { withoutCommands } from './repeatedCommands.ts';
 
 /** An event, or a status of a pod. All texts are untrusted, times are in ms, and lines count from 0. */
 export interface KubernetesEvent {
@@ -80,7 +81,7 @@ export const usualClientPortIn = (ports: readonly number[]): number | undefined 
 const MAX_MESSAGE_LENGTH = 400;
 
 export const asMessage = (text = ''): string =>
-  withoutColourCodes(text).slice(0, MAX_MESSAGE_LENGTH).replaceAll(/\s+/g, ' ').trim();
+  withoutCommands(withoutColourCodes(text).slice(0, MAX_MESSAGE_LENGTH)).replaceAll(/\s+/g, ' ').trim();
 
 /** Names are shown without the marks of log text, so they must not be able to hold a sentence. */
 export const asName = (text = ''): string | undefined => /^\w[\w.-]{0,252}$/.exec(text)?.[0];
