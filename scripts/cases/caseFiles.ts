@@ -39,17 +39,22 @@ function casesOfSet(set: string, folder: string): Case[] {
       const writeTo = async (target: string): Promise<void> => {
         if (existsSync(join(folder, base))) return copyPlainFiles(join(folder, base), target);
         archive ??= readArchive(join(folder, 'logs.tar.zst'));
-        const files = (await archive).filter(({ name }) => name.startsWith(`${base}/`));
-        if (files.length === 0) throw new Error(`${set}/${base} has no logs.`);
-        for (const { name, bytes, mtime } of files) {
-          const path = join(target, name.slice(base.length));
-          mkdirSync(dirname(path), { recursive: true });
-          writeFileSync(path, bytes);
-          utimesSync(path, mtime, mtime);
-        }
+        extractFolder(await archive, base, target);
       };
       return { name: `${set}/${base}`, truth: readTruth(join(folder, file)), writeTo };
     });
+}
+
+/** Writes the files of one folder of an archive. Throws if it has none. */
+export function extractFolder(archive: readonly ArchivedFile[], folder: string, target: string): void {
+  const files = archive.filter(({ name }) => name.startsWith(`${folder}/`));
+  if (files.length === 0) throw new Error(`${folder} has no logs.`);
+  for (const { name, bytes, mtime } of files) {
+    const path = join(target, name.slice(folder.length));
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(path, bytes);
+    utimesSync(path, mtime, mtime);
+  }
 }
 
 function readTruth(path: string): Truth {
@@ -72,7 +77,7 @@ interface ArchivedFile {
   readonly mtime: Date;
 }
 
-async function readArchive(path: string): Promise<ArchivedFile[]> {
+export async function readArchive(path: string): Promise<ArchivedFile[]> {
   const zstd = await createDecompressStream();
   const tar = extract();
   tar.end(Buffer.concat([zstd.write(readFileSync(path)), zstd.finish()]));

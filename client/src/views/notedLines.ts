@@ -1,3 +1,4 @@
+import { t } from '#translate';
 import * as vscode from 'vscode';
 import { type NotedLine, type NotesAnswer, type NotesParams, requests, visibleText } from '#protocol';
 import { fileOf } from '../correlation/correlations.ts';
@@ -13,6 +14,11 @@ const FILE_KEY = 'notesFile';
 const TYPING_DELAY_MS = 1_000;
 const MAX_COMMENT_LENGTH = 80;
 const LINK_TO_LINE = /#L\d+\)/;
+const REMARK_STYLE = {
+  color: new vscode.ThemeColor('editorWarning.foreground'),
+  margin: '0 0 0 2em',
+  fontStyle: 'italic',
+};
 
 /** Marks the log lines that the user's notes quote. The notes are the only store of these marks. */
 export class NotedLines implements vscode.Disposable {
@@ -23,6 +29,9 @@ export class NotedLines implements vscode.Disposable {
   readonly #allLogs: AllLogs;
   readonly #storage: vscode.Memento;
   readonly #style: vscode.TextEditorDecorationType;
+  readonly #goneStyle = vscode.window.createTextEditorDecorationType({
+    after: { ...REMARK_STYLE, contentText: t('This line is not in the logs.') },
+  });
   readonly #listeners: vscode.Disposable;
   #timer: NodeJS.Timeout | undefined;
   #latestRequest = 0;
@@ -40,11 +49,7 @@ export class NotedLines implements vscode.Disposable {
       gutterIconPath: vscode.Uri.joinPath(context.extensionUri, 'media', 'note.svg'),
       gutterIconSize: 'contain',
       overviewRulerColor: new vscode.ThemeColor('charts.yellow'),
-      after: {
-        color: new vscode.ThemeColor('editorWarning.foreground'),
-        margin: '0 0 0 2em',
-        fontStyle: 'italic',
-      },
+      after: REMARK_STYLE,
     });
     const refreshSoon = (): void => {
       clearTimeout(this.#timer);
@@ -54,6 +59,7 @@ export class NotedLines implements vscode.Disposable {
     this.#listeners = vscode.Disposable.from(
       this.#changed,
       this.#style,
+      this.#goneStyle,
       vscode.languages.registerDocumentLinkProvider('markdown', archiveLinks),
       server.onDidChangeLogs(({ replaced }) => {
         if (replaced === undefined) return;
@@ -62,6 +68,10 @@ export class NotedLines implements vscode.Disposable {
           ({ original }) => !original || fileOf(original.uri).toString() !== replaced,
         );
         this.#mark();
+      }),
+      vscode.workspace.onDidRenameFiles(({ files }) => {
+        const renamed = files.find(({ oldUri }) => oldUri.toString() === this.file?.toString());
+        if (renamed) void this.useFile(renamed.newUri);
       }),
       incidents.onDidAnswer(() => void this.refresh()),
       allLogs.onDidChange(() => this.#mark()),
@@ -118,6 +128,17 @@ export class NotedLines implements vscode.Disposable {
         return { range: new vscode.Range(end, end), renderOptions: { after: { contentText } } };
       });
       editor.setDecorations(this.#style, marks);
+      editor.setDecorations(this.#goneStyle, this.#goneEntriesIn(editor.document));
     }
+  }
+
+  /** Locates the entries whose lines no log has. Other Markdown may link to source code in the same way. */
+  #goneEntriesIn(document: vscode.TextDocument): vscode.Range[] {
+    const entries = this.all.filter(({ uri }) => uri === document.uri.toString());
+    const isNotes =
+      document.uri.toString() === this.file?.toString() || entries.some(({ original }) => original);
+    return entries
+      .filter(({ original, line }) => isNotes && !original && line < document.lineCount)
+      .map(({ line }) => document.lineAt(line).range);
   }
 }

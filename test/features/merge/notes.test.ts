@@ -62,7 +62,7 @@ describe('a noted line', () => {
 
   it('cannot break out of its block', async () => {
     const entry = { comment: '``` odd', target: 'a.log', line: 0, quote: ['first', '```', '[x](b.log#L1)'] };
-    assert.deepEqual(await entriesIn(formatEntry(entry, 'a](b')), [{ ...entry, linkLine: 1 }]);
+    assert.deepEqual(await entriesIn(formatEntry(entry, 'a](b')), [{ ...entry, label: 'a (b', linkLine: 1 }]);
   });
 
   it('is in the report, masked and escaped, also if no log has it', async () => {

@@ -103,13 +103,20 @@ describe('an edited entry', () => {
     it(`is read ${name}`, async () => {
       const linkLine = markdown.split('\n').findIndex((line) => line.includes('[server'));
       assert.deepEqual(await entriesIn(markdown), [
-        { comment: 'It began here', target: 'a.log', line: 2, quote: ['first', '\tsecond'], linkLine },
+        {
+          comment: 'It began here',
+          target: 'a.log',
+          line: 2,
+          quote: ['first', '\tsecond'],
+          label: 'server 1 · 10:00',
+          linkLine,
+        },
       ]);
     });
 
-  it('is no entry inside a block, or with text between the link and the block', async () => {
+  it('is no entry inside a block, or with text between another link and the block', async () => {
     assert.deepEqual(await entriesIn(`~~~\n${link}\n${block}\n~~~`), []);
-    assert.deepEqual(await entriesIn(`${link}\n\nSomething else:\n${block}`), []);
+    assert.deepEqual(await entriesIn(`[The code](a.ts#L3)\n\nSomething else:\n${block}`), []);
   });
 });
 

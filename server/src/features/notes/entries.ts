@@ -12,8 +12,8 @@ export interface NoteEntry {
   readonly quote: readonly string[];
 }
 
-/** An entry with the 0-based line of its link in the notes. */
-export type FoundEntry = NoteEntry & { readonly linkLine: number };
+/** An entry with the text of its link, and the 0-based line of that in the notes. */
+export type FoundEntry = NoteEntry & { readonly label: string; readonly linkLine: number };
 
 export function formatEntry({ comment, target, line, quote }: NoteEntry, label: string): string {
   const longestRun = quote
@@ -30,17 +30,19 @@ const LINE_END = /\r\n|\r|\n/;
 
 /**
  * Returns what must precede a new entry at the end of notes: the end of an open block, and an empty line. An
- * empty HTML comment keeps a paragraph from being read as the comment of an entry that has none.
+ * empty HTML comment keeps the text above from being read as the entry's comment.
  */
 export async function separatorAfter(markdown: string, hasComment = true): Promise<string> {
   const lines = markdown.split(LINE_END);
-  const last = (await markdownBlocks(lines)).at(-1);
+  const blocks = await markdownBlocks(lines);
+  const last = blocks.at(-1);
   const { fence, isNested } = last ?? {};
   const lineEnd = lines.at(-1) === '' ? '' : '\n';
   // A block in a list or quote ends with them.
   if (fence && !fence.isClosed && !isNested) return `${lineEnd}${fence.marks}\n\n`;
   const gap = lineEnd === '' && !lines.at(-2) ? '' : `${lineEnd}\n`;
-  return !hasComment && last?.kind === 'paragraph' && !isNested ? `${gap}<!-- -->\n\n` : gap;
+  const above = commentAbove(blocks, blocks.length, { hasComment, isNested: false });
+  return above.length > 0 ? `${gap}<!-- -->\n\n` : gap;
 }
 
 /** Each fence that was left open costs one more reading of the notes. */
@@ -60,7 +62,7 @@ export async function entriesIn(markdown: string): Promise<FoundEntry[]> {
 }
 
 /** Formatters may wrap the label, and put the target in angle brackets. */
-const LINK = /\[[^[\]]{0,1000}\]\(<?([^\s#<>[\]]{1,8000})#L([1-9]\d{0,11})>?\)/g;
+const LINK = /\[([^[\]]{0,1000})\]\(<?([^\s#<>[\]]{1,8000})#L([1-9]\d{0,11})>?\)/g;
 
 const lastLinkIn = (text: string): RegExpExecArray | undefined => [...text.matchAll(LINK)].at(-1);
 
@@ -75,37 +77,70 @@ function entryAt(
   index: number,
   lines: readonly string[],
 ): FoundEntry | undefined {
-  const above = blocks[index - 2];
-  const paragraph = blocks[index - 1];
   const code = blocks[index];
-  if (!code?.fence || code.lines.length === 0 || paragraph?.kind !== 'paragraph') return undefined;
+  if (!code?.fence || code.lines.length === 0) return undefined;
   // If only the comment is in a list or quote, its first mark is part of what the user typed.
   const textOf = ({ isNested, firstLine, lines: texts }: MarkdownBlock): string =>
     texts.with(0, (isNested && !code.isNested ? lines[firstLine] : texts[0]) ?? '').join('\n');
-  const text = textOf(paragraph);
+  const linkIndex = findLinkAbove(blocks, index);
+  const linkBlock = blocks[linkIndex];
+  const text = linkBlock ? textOf(linkBlock) : '';
   const link = lastLinkIn(text);
-  if (!link) return undefined;
+  if (!linkBlock || !link) return undefined;
+  const [whole, label = '', target = '', lineNumber] = link;
+  const isAdjacent = linkIndex === index - 1;
+  if (!isAdjacent && !OWN_LABEL.test(label)) return undefined;
   const before = text.slice(0, link.index);
-  const after = text.slice(link.index + link[0].length);
-  const comment =
-    oneLine(`${before}\n${after.replace(/^[:：.]\s*$/, '')}`) ||
-    (above && standsRightAbove(above, paragraph) ? oneLine(textOf(above)) : '');
+  const after = text.slice(link.index + whole.length).replace(/^[:：.]\s*$/, '');
+  const hasComment = oneLine(before + after) !== '';
+  const above = commentAbove(blocks, linkIndex, { hasComment, isNested: linkBlock.isNested });
+  const below = blocks.slice(linkIndex + 1, index);
+  const comment = oneLine([...above.map(textOf), before, after, ...below.map(textOf)].join('\n'));
   return {
     comment: comment.replace(/^(?:\\[#`~])+/, (marks) => marks.replaceAll('\\', '')),
-    target: link[1] ?? '',
-    line: Number(link[2]) - 1,
+    label: oneLine(label),
+    target,
+    line: Number(lineNumber) - 1,
     quote: code.lines,
-    linkLine: paragraph.firstLine + before.split('\n').length - 1,
+    linkLine: linkBlock.firstLine + before.split('\n').length - 1,
   };
 }
 
-/** Whether a block may be a comment that an empty line was put below. Comments are written as one line. */
-const mayBeComment = ({ kind, lines }: MarkdownBlock): boolean =>
-  // Tables, pictures and HTML are no comments.
-  kind === 'paragraph' && lines.length === 1 && !/^(?:\||!\[|<)/.test(lines[0] ?? '');
+/** A label as "Add to Notes" writes it. Any other link may be unrelated to a block further down. */
+const OWN_LABEL = /\s·\s/;
 
-const standsRightAbove = (block: MarkdownBlock, below: MarkdownBlock): boolean =>
-  mayBeComment(block) && block.firstLine + 2 === below.firstLine && block.isNested === below.isNested;
+/** Finds the nearest block with a link above a quote. Only paragraphs may be between them. Negative if none is. */
+function findLinkAbove(blocks: readonly MarkdownBlock[], quoteIndex: number): number {
+  for (let index = quoteIndex - 1; index >= 0; index--) {
+    const { kind, lines } = blocks[index] as MarkdownBlock;
+    if (kind !== 'code' && lastLinkIn(lines.join('\n'))) return index;
+    if (kind !== 'paragraph') break;
+  }
+  return -1;
+}
+
+/** Lists the blocks above a link that belong to its comment: paragraphs, or else the heading that it became. */
+function commentAbove(
+  blocks: readonly MarkdownBlock[],
+  linkIndex: number,
+  { hasComment, isNested }: { readonly hasComment: boolean; readonly isNested: boolean },
+): MarkdownBlock[] {
+  const hasTitle = blocks[0]?.kind === 'heading';
+  // The paragraph below the title is about the whole incident, unless the entry has no other comment.
+  const firstPossible = hasTitle && (hasComment || linkIndex > 2) ? 2 : 0;
+  let first = linkIndex;
+  while (first > firstPossible && isProse(blocks[first - 1], isNested)) first--;
+  if (first < linkIndex || hasComment) return blocks.slice(first, linkIndex);
+  const heading = blocks[linkIndex - 1];
+  const isTitle = linkIndex === 1 && blocks[1]?.firstLine !== (heading?.firstLine ?? 0) + 1;
+  return heading?.kind === 'heading' && !isTitle ? [heading] : [];
+}
+
+/** Tables, pictures, HTML and the neighbours in a list are no comments. */
+const isProse = (block: MarkdownBlock | undefined, isEntryNested: boolean): boolean =>
+  block?.kind === 'paragraph' &&
+  block.isNested === isEntryNested &&
+  !/^(?:\||!\[|<)/.test(block.lines[0] ?? '');
 
 const oneLine = (text: string): string =>
   text

@@ -13,7 +13,8 @@ import { locateRecord } from '../logs/logLine.ts';
 import { serverOf } from '../merge/sources.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
 import { entriesIn, formatEntry, separatorAfter } from './entries.ts';
-import { notesText, type NotesAccess, quotableLines } from './notedLines.ts';
+import { quotableLines } from './findQuote.ts';
+import { notesText, type NotesAccess } from './notedLines.ts';
 
 const MAX_LINES = 500;
 
