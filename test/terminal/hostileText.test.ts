@@ -196,6 +196,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.find,
     ourRequests.recordText,
     ourRequests.noteEntry,
+    ourRequests.notesFormat,
     bundleRequests.close,
     bundleRequests.isCollected,
     bundleRequests.stat,

@@ -4,10 +4,9 @@ import { type NoteEntryParams, requests } from '#protocol';
 import { escapeLabel } from '../views/labels.ts';
 import type { Services } from '../services.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
+import { appendToNotes, nameOf } from './appendToNotes.ts';
 import { type LineArgument, lineOfArgument, requestLogLine } from './logLine.ts';
 
-/** A line beyond the end of any document. VS Code moves it to the end. */
-const LAST_LINE = 2 ** 30;
 const STATUS_MESSAGE_MS = 5_000;
 
 /** Runs "Add to Notes": appends the selected lines and a comment to the user's Markdown notes. */
@@ -15,7 +14,7 @@ export async function addToNotes(services: Services, argument: LineArgument): Pr
   const { server, notes } = services;
   const ranges = rangesOf(services, argument);
   const log = vscode.Uri.parse((await requestLogLine(services, argument)).uri);
-  let file = notes.file ?? (await chooseNotes(services, log));
+  let file = (await ifPresent(notes.file)) ?? (await chooseNotes(services, log));
   let comment = file && (await askForComment(file));
   while (comment === OTHER_FILE) {
     file = await chooseNotes(services, log);
@@ -23,7 +22,8 @@ export async function addToNotes(services: Services, argument: LineArgument): Pr
   }
   if (!file || comment === undefined) return;
   const params: NoteEntryParams = { notesUri: file.toString(), ranges, comment };
-  await append(file, await (await server.client()).sendRequest<string>(requests.noteEntry, params));
+  const entries = await (await server.client()).sendRequest<string>(requests.noteEntry, params);
+  await appendToNotes(services, file, entries);
   await notes.useFile(file);
   vscode.window.setStatusBarMessage(
     `$(check) ${escapeLabel(t('Added to {0}', nameOf(file)))}`,
@@ -31,7 +31,13 @@ export async function addToNotes(services: Services, argument: LineArgument): Pr
   );
 }
 
-const nameOf = (file: vscode.Uri): string => vscode.workspace.asRelativePath(file);
+/** Notes may have been renamed or deleted since they were chosen. */
+const ifPresent = async (file: vscode.Uri | undefined): Promise<vscode.Uri | undefined> =>
+  file &&
+  vscode.workspace.fs.stat(file).then(
+    () => file,
+    () => undefined,
+  );
 
 /** Returns the selected lines of a log, or one line for each selected row of All Logs. */
 function rangesOf(services: Services, argument: LineArgument): NoteEntryParams['ranges'] {
@@ -77,7 +83,9 @@ async function chooseNotes({ notes }: Services, log: vscode.Uri): Promise<vscode
     (log.scheme === 'file' ? vscode.Uri.joinPath(log.with({ fragment: '' }), '..') : undefined);
   const usual = folder && vscode.Uri.joinPath(folder, 'notes.md');
   const existing = (await notes.refresh()).files;
-  const rows = [...new Set([usual?.toString() ?? [], existing].flat())].map((uri) => {
+  // Notes that were renamed come before a new file.
+  const offered = notes.file ? [existing, usual?.toString() ?? []] : [usual?.toString() ?? [], existing];
+  const rows = [...new Set(offered.flat())].map((uri) => {
     const file = vscode.Uri.parse(uri);
     return {
       label: escapeLabel(nameOf(file)),
@@ -95,19 +103,4 @@ async function chooseNotes({ notes }: Services, log: vscode.Uri): Promise<vscode
   // The dialog accepts any typed name, and a log must never be written.
   if (file && !/\.(?:md|markdown)$/i.test(file.path)) throw new Error(t('Notes must be a Markdown file.'));
   return file;
-}
-
-/** Appends through the editor, so that it can be undone. The file is saved unless it had unsaved changes. */
-async function append(file: vscode.Uri, text: string): Promise<void> {
-  const document = (): vscode.TextDocument | undefined =>
-    vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file.toString());
-  const wasDirty = document()?.isDirty;
-  const creation = new vscode.WorkspaceEdit();
-  const edit = new vscode.WorkspaceEdit();
-  creation.createFile(file, { ignoreIfExists: true });
-  edit.insert(file, new vscode.Position(LAST_LINE, 0), text);
-  const exists = document() !== undefined || (await vscode.workspace.applyEdit(creation));
-  if (!exists || !(await vscode.workspace.applyEdit(edit)))
-    throw new Error(t('Cannot write {0}. Check its permissions, or choose another file.', nameOf(file)));
-  if (!wasDirty) await document()?.save();
 }

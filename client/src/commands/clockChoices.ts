@@ -1,6 +1,13 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type ClocksAnswer, formatDelta, formatSpan, type NodeClock, zoneLabel } from '#protocol';
+import {
+  type ClocksAnswer,
+  formatDelta,
+  formatSpan,
+  MAX_OFFSET_MINUTES,
+  type NodeClock,
+  zoneLabel,
+} from '#protocol';
 import { escapeLabel } from '../views/labels.ts';
 import type { ChosenFiles } from './chooseFiles.ts';
 import { type LogSettings, omitKeys, serverSettingsKeys, type SettingsChange } from './logSettings.ts';
@@ -186,7 +193,7 @@ export function zoneChoices(
           title: t('UTC offset of {0}', files.name),
           placeHolder: '+08:00',
           validateInput: (text) =>
-            /^[+-]\d\d:\d\d$/.test(text) ? undefined : t('Enter an offset such as +08:00 or -05:00.'),
+            isUtcOffset(text) ? undefined : t('Enter an offset such as +08:00 or -05:00.'),
         });
         return offset === undefined ? undefined : zoneChoice(offset).apply?.();
       },
@@ -194,4 +201,9 @@ export function zoneChoices(
     { label: '', kind: vscode.QuickPickItemKind.Separator },
     ...Intl.supportedValuesOf('timeZone').map(zoneChoice),
   ];
+}
+
+function isUtcOffset(text: string): boolean {
+  const match = /^[+-](\d\d):([0-5]\d)$/.exec(text);
+  return match !== null && Number(match[1]) * 60 + Number(match[2]) <= MAX_OFFSET_MINUTES;
 }

@@ -4,6 +4,7 @@ import { parseBundleUri } from '#protocol';
 import { escapeNotification } from '../views/labels.ts';
 import type { Services } from '../services.ts';
 import { repeatCorrelation } from './correlatedLogs.ts';
+import { type Entries, storedEntries, storeEntries } from './storeSettings.ts';
 
 /** The configured time zones, clock offsets and servers, by pattern. */
 export interface LogSettings {
@@ -40,37 +41,47 @@ export async function changeLogSettings(
   services: Services,
   { changed, message }: SettingsChange,
 ): Promise<void> {
-  const before = logSettings();
-  const after = { ...before, ...changed };
-  await storeDifferences(before, after);
-  services.page.refreshFiles();
-  await refreshCorrelation(services);
+  const changes = differences(logSettings(), changed);
+  const reversals = changes.map(reversalOf);
+  await store(services, changes);
   const undo = t('Undo');
-  if ((await vscode.window.showInformationMessage(escapeNotification(message), undo)) !== undo) return;
-  await storeDifferences(after, before);
+  if ((await vscode.window.showInformationMessage(escapeNotification(message), undo)) === undo)
+    await store(services, reversals);
+}
+
+async function store(services: Services, changes: readonly Entries[]): Promise<void> {
+  for (const entries of changes) await storeEntries(entries);
   services.page.refreshFiles();
   await refreshCorrelation(services);
 }
 
-/** Writes the entries that differ to the workspace if one is open, or else to the user settings. */
-async function storeDifferences(from: LogSettings, to: LogSettings): Promise<void> {
+/** Lists the entries that differ. They go to the workspace if one is open, or else to the user settings. */
+function differences(before: LogSettings, changed: Partial<LogSettings>): Entries[] {
   const isGlobal = !vscode.workspace.workspaceFolders;
-  const settings = vscode.workspace.getConfiguration('logLens');
-  for (const name of ['zones', 'clockOffsets', 'servers'] as const) {
-    const keys = Object.keys({ ...from[name], ...to[name] }).filter(
-      (key) => from[name][key] !== to[name][key],
-    );
-    if (keys.length === 0) continue;
-    const { globalValue = {}, workspaceValue = {} } = settings.inspect<LogSettings['servers']>(name) ?? {};
+  const all = (['zones', 'clockOffsets', 'servers'] as const).flatMap((name): Entries[] => {
+    const after = changed[name] ?? before[name];
+    const keys = Object.keys({ ...before[name], ...after }).filter((key) => before[name][key] !== after[key]);
+    const valuesOf = (some: readonly string[]): Entries['values'] =>
+      Object.fromEntries(some.map((key) => [key, after[key]]));
     // An entry that was made without a workspace also applies in one.
-    const removed = keys.filter((key) => key in globalValue && !(key in to[name]));
-    if (!isGlobal && removed.length > 0) await settings.update(name, omitKeys(globalValue, removed), true);
-    const entries = [
-      ...Object.entries(omitKeys(isGlobal ? globalValue : workspaceValue, keys)),
-      ...Object.entries(to[name]).filter(([key]) => keys.includes(key)),
+    const global = isGlobal ? {} : (storedEntries(name, true) ?? {});
+    const removed = keys.filter((key) => key in global && !(key in after));
+    return [
+      { name, isGlobal: true, values: valuesOf(removed) },
+      { name, isGlobal, values: valuesOf(keys) },
     ];
-    await settings.update(name, entries.length > 0 ? Object.fromEntries(entries) : undefined, isGlobal);
-  }
+  });
+  return all.filter(({ values }) => Object.keys(values).length > 0);
+}
+
+/** Returns what a settings file has now for the keys of a change. */
+function reversalOf({ name, isGlobal, values }: Entries): Entries {
+  const stored = storedEntries(name, isGlobal);
+  return {
+    name,
+    isGlobal,
+    values: Object.fromEntries(Object.keys(values).map((key) => [key, stored?.[key]])),
+  };
 }
 
 /**

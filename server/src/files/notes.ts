@@ -1,10 +1,12 @@
+import { access, constants, readFile, stat } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cached } from '../log/cached.ts';
 import { plainText } from '../log/copiedText.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
+import type { NotesFormat } from '../protocol/notes.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { decodeText, readText, readTextHead } from '../reading/text/decodeText.ts';
+import { decodeText, encodingOf, readText, readTextHead } from '../reading/text/decodeText.ts';
 import type { Bundles } from './archives/bundles.ts';
 import type { Unusable } from './logFile.ts';
 
@@ -62,4 +64,24 @@ export async function readNotes(
   const content = await bundles.contentOf(location);
   const bytes = await content.head(maxBytes + 1);
   return bytes.length > maxBytes ? undefined : decodeText(bytes);
+}
+
+const WRITE_PERMISSIONS = 0o222;
+
+/** Describes how notes are stored, so that an addition fits them. Rejects with an I/O error. */
+export async function formatOfNotes(uri: string): Promise<NotesFormat> {
+  const path = fileURLToPath(uri);
+  const stats = await stat(path).catch(() => undefined);
+  const bytes = stats ? await readFile(path) : Buffer.alloc(0);
+  const isDenied = await access(path, constants.W_OK).then(
+    () => false,
+    () => true,
+  );
+  const encoding = encodingOf(bytes);
+  return {
+    encoding,
+    lineEnd: new TextDecoder(encoding).decode(bytes).includes('\r\n') ? '\r\n' : '\n',
+    // Root may write to any file, also to one that its owner has protected.
+    isReadOnly: stats !== undefined && (isDenied || (stats.mode & WRITE_PERMISSIONS) === 0),
+  };
 }

@@ -7,6 +7,7 @@ import { isInRawSamples } from '../features/merge/rawSamples.ts';
 import { newEntries } from '../features/notes/newEntries.ts';
 import { notedLines } from '../features/notes/notedLines.ts';
 import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';
+import { formatOfNotes } from '../files/notes.ts';
 import {
   type LineLocation,
   type LogLineAnswer,
@@ -16,6 +17,7 @@ import {
   type NewRowsParams,
   type NoteEntryParams,
   type NotesAnswer,
+  type NotesFormat,
   type NotesParams,
   sourceUriOf,
 } from '../protocol/index.ts';
@@ -93,6 +95,9 @@ export async function listNotes(
   const noted = await notedLines(snapshot, { ...params, texts: editor.documents }, { signal });
   return { files: snapshot.notes.filter((uri) => uri.startsWith('file:')), noted };
 }
+
+export const readNotesFormat = (_: Context, { notesUri = '' }: NotesParams): Promise<NotesFormat> =>
+  formatOfNotes(notesUri);
 
 export async function writeNote(
   { editor }: Context,

@@ -69,6 +69,7 @@ import {
   listNewRows,
   listNotes,
   mergeLogs,
+  readNotesFormat,
   readRecordText,
   writeNote,
 } from './mergeRequests.ts';
@@ -167,6 +168,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.recordText]: request(readRecordText),
   [customRequests.notes]: charged(listNotes),
   [customRequests.noteEntry]: renewing(writeNote),
+  [customRequests.notesFormat]: request(readNotesFormat),
   [customRequests.timeline]: charged(readTimeline),
   [customRequests.charts]: charged(readCharts),
   [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>

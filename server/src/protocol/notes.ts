@@ -19,6 +19,14 @@ export interface NoteEntryParams {
   comment: string;
 }
 
+/** How a notes file is stored. */
+export interface NotesFormat {
+  /** As `TextDecoder` names it. Absent if it is unknown. */
+  encoding?: string | undefined;
+  lineEnd: string;
+  isReadOnly: boolean;
+}
+
 /** Log lines that notes quote, with the user's comment. The location is that of the entry in the notes. */
 export interface NotedLine extends LineLocation {
   comment: string;

@@ -7,3 +7,6 @@ export const ZONE_STEP_MS = 900_000;
 
 /** Formats `83,498`. */
 export const formatCount = (count: number): string => count.toLocaleString('en');
+
+/** No time zone is further from UTC. */
+export const MAX_OFFSET_MINUTES = 18 * 60;

@@ -36,6 +36,9 @@ export function lineDecoder(text: Uint8Array): (line: Uint8Array) => string {
   return (line) => (page === undefined || isUtf8(line) ? utf8 : decoderOf(page)).decode(line);
 }
 
+export const encodingOfLines = (text: Uint8Array): string | undefined =>
+  isUtf8(text) ? 'utf-8' : codePageOf(text);
+
 /** Decodes a whole text by its {@link lineDecoder}. */
 export function decodeLines(text: Uint8Array): string {
   if (isUtf8(text)) return utf8.decode(text);

@@ -1,5 +1,5 @@
 import { bytesAt, withFile } from '../source/byteSource.ts';
-import { decodeLines } from './codePage.ts';
+import { decodeLines, encodingOfLines } from './codePage.ts';
 import { chunksWithLineFeeds, hasCrLineEnds, replaceLoneCrs } from './lineEnds.ts';
 import { headAsUtf8, utf16In, utf8Of } from './utf16.ts';
 
@@ -12,6 +12,9 @@ export function decodeText(bytes: Uint8Array): string {
   const text = encoding ? new TextDecoder(encoding).decode(bytes) : decodeLines(bytes);
   return text.replaceAll(/\r\n?/g, '\n');
 }
+
+/** Names the encoding in which {@link decodeText} reads a text. Undefined if it is unknown. */
+export const encodingOf = (bytes: Uint8Array): string | undefined => utf16In(bytes) ?? encodingOfLines(bytes);
 
 /** Converts a log's first bytes from UTF-16, or to line feeds. Returns `head` itself if it needs neither. */
 export function plainHead(head: Uint8Array): Uint8Array {
