@@ -1,42 +1,53 @@
-import { execFileSync } from 'node:child_process';
-import { appendFileSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { performance } from 'node:perf_hooks';
-import { writeBackups } from './backups.mjs';
-import { figure, MAX_PEAK, megabytes } from './figures.mjs';
+import { pathToFileURL } from 'node:url';
+import { collectedHosts } from './collectedHosts.mjs';
+import { figure, MAX_PEAK, megabytes, ratioFigure } from './figures.mjs';
 import { LanguageServer } from './languageServer.mjs';
-import { quorumCapture, RECORD_BYTES } from './quorumCapture.mjs';
-import { SERVERS } from './outages.mjs';
 import { START } from './weeksLog.mjs';
 import { checkCount, medianRuns } from './workloads.mjs';
 
-const HOURS = 4;
 const OUTAGES = 4;
-const FIRST_OUTAGE = new Date(START + 1_800_000).toISOString();
+const [FIRST_OUTAGE, SECOND_OUTAGE] = [30, 82.5].map((minutes) =>
+  new Date(START + minutes * 60_000).toISOString(),
+);
+const LEADER = 'zk-5';
 /** With this many clients, tcpmon's compressed files of a host have 100 MB. */
 const FULL = { name: 'full', clients: 460, captureBytes: 500e6 };
-const SMALL = { name: 'small', clients: 3, captureBytes: 25e6 };
+const TENTH = { name: 'tenth', clients: 46, captureBytes: 50e6 };
 
-/** Times what `collect` fetches from five hosts with full tcpmon stores and captures, opened as a folder. */
+/** Times what `collect` fetches from five hosts with full tcpmon stores and captures, beside their logs alone. */
 export async function collection(run) {
-  const [full, small] = [FULL, SMALL].map((size) => collectionFolder(size, run.dir));
-  const [incidents, expected] = [full, small].map((folder) => checkCount(run, folder, OUTAGES));
-  const [causes, expectedCauses] = [incidents, expected].map((all) =>
-    all.map(({ cause }) => cause?.id).join(),
+  const [full, tenth] = [FULL, TENTH].map((size) => collectedHosts(size, run.dir));
+  const [causes, expectedCauses] = [full, tenth].map(({ archives }) =>
+    checkCount(run, archives, OUTAGES)
+      .map(({ cause }) => cause?.id)
+      .join(),
   );
   if (causes !== expectedCauses || !causes.startsWith('network/packet-loss'))
     throw new Error(
-      `the causes are ${causes} in the full collection, and ${expectedCauses} in the small one`,
+      `the causes are ${causes} in the full collection, and ${expectedCauses} in a tenth of it`,
     );
   const alone = { ...run, against: undefined };
-  const [listed] = await medianRuns(alone, [['incidents', full]]);
-  const [correlated] = await medianRuns(alone, [['correlate', full, '--at', FIRST_OUTAGE]]);
-  const editor = await firstCorrelation(run.server, full);
+  const questions = (folder) => [FIRST_OUTAGE, SECOND_OUTAGE].map((at) => ['correlate', folder, '--at', at]);
+  const [listed] = await medianRuns(alone, [['incidents', full.archives]]);
+  const [first, second] = await medianRuns(alone, questions(full.archives));
+  const [, secondOfLogs] = await medianRuns(alone, questions(full.logs));
+  const visited = await visit(run.server, full.archives, openArchive);
+  const ofTenth = await visit(run.server, tenth.archives, openArchive);
+  const ofLogs = await visit(run.server, full.logs, openFile);
+  const other = run.against && (await visit(join(run.against, 'server.js'), full.archives, openArchive));
+  const cpuRow = (label, cpu, baseCpu, base, maxRatio) =>
+    ratioFigure(`${label} (CPU)`, cpu / baseCpu, base, maxRatio, { seconds: cpu });
   return [
     row('A collection of five full hosts: `incidents`', listed),
-    row('The same: `correlate`', correlated),
-    row('The same in the editor: first correlation', editor),
+    row('The same: `correlate`', first),
+    cpuRow('After that, about another outage', second.cpu, secondOfLogs.cpu, 'the logs alone', 2),
+    cpuRow('Editor: the server log, a hover and the jump', visited.jump, ofLogs.jump, 'the logs alone', 1.5),
+    cpuRow('The same', visited.jump, ofTenth.jump, 'a tenth of the size', 1.2),
+    row('Editor: the cause, with the traffic', visited),
+    ...(other ? [cpuRow('The same', visited.cpu, other.cpu, 'the other build', 1)] : []),
   ];
 }
 
@@ -48,45 +59,53 @@ const row = (label, { seconds, cpu, peak }) =>
     peak <= MAX_PEAK,
   );
 
-/** Correlates the first outage in a new server, which has to extract the archives for that. */
-async function firstCorrelation(program, folder) {
-  const storage = `${folder}-storage`;
-  const server = new LanguageServer(program);
-  await server.initialize(folder, { storage });
+/**
+ * Opens the leader's log in a new server while the side bar lists the incidents, hovers over its first timeout, and
+ * correlates there. `jump` is the CPU time until the first answer. The other figures include the final one.
+ */
+async function visit(program, folder, openLog) {
+  const storage = mkdtempSync(join(tmpdir(), 'log-lens-storage-'));
   const startedAt = performance.now();
-  const answer = await server.execute('logLens.correlate', { time: FIRST_OUTAGE, scope: 'workspace' });
+  const server = new LanguageServer(program);
+  await server.initialize(folder, { storage, clientCommands: true });
+  const listed = server.request('logLens/inventory', {}).then(() => server.execute('logLens.incidents', {}));
+  const { uri, text } = await openLog(server, folder);
+  server.notify('textDocument/didOpen', {
+    textDocument: { uri, languageId: 'zookeeper-log', version: 1, text },
+  });
+  const lines = text.split('\n');
+  const line = lines.findIndex((each) => each.includes('Unexpected exception'));
+  const position = { line, character: lines[line].indexOf('Unexpected') };
+  await server.request('textDocument/hover', { textDocument: { uri }, position });
+  const { logs } = await server.execute('logLens.correlate', { uri, line, before: false });
+  const jump = server.cpu();
+  const { incident } = await server.execute('logLens.correlate', {
+    uri,
+    line,
+    before: false,
+    provisional: false,
+  });
+  await listed;
   const seconds = (performance.now() - startedAt) / 1000;
-  const peak = server.memory('VmHWM');
-  const cpu = server.cpu();
+  const figures = { jump, seconds, cpu: server.cpu(), peak: server.memory('VmHWM') };
   await server.stop();
   rmSync(storage, { recursive: true, force: true });
-  if (new Set(answer.logs.map(({ node }) => node)).size < SERVERS.length)
-    throw new Error(`every host should answer: ${JSON.stringify(answer).slice(0, 400)}`);
-  return { seconds, cpu, peak };
+  if (!incident || !logs.some(({ nearest, node }) => nearest && node !== LEADER))
+    throw new Error(`another server's line and a cause should be found in ${folder}`);
+  return figures;
 }
 
-/** Generates the archives once. Needs zstd, gzip and tar. */
-function collectionFolder({ name, clients, captureBytes }, dir = join(tmpdir(), 'log-lens-bench')) {
-  const folder = join(dir, `collection-${name}`);
-  if (existsSync(join(folder, '.log-lens'))) return folder;
-  process.stderr.write(`writing ${folder}\n`);
-  const hosts = `${folder}-hosts`;
-  rmSync(hosts, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
-  const outages = writeBackups(hosts, 1, { hours: HOURS, clients, keepsLeader: true, keepsFolder: true });
-  const span = { from: START, to: START + HOURS * 3_600_000 };
-  for (const id of SERVERS) {
-    const host = `zk-${id}`;
-    for (const chunk of quorumCapture(id, outages, span, captureBytes / RECORD_BYTES))
-      appendFileSync(join(hosts, host, 'quorum.pcap0'), chunk);
-    writeFileSync(
-      join(hosts, host, 'collected.txt'),
-      `log-lens collect 1\nhost: ${host}\nserver-zone: UTC\nend\n`,
-    );
-    execFileSync('tar', ['-I', 'gzip -1', '-cf', join(folder, `${host}.tar.gz`), '-C', hosts, host]);
-    rmSync(join(hosts, host), { recursive: true });
-  }
-  rmSync(hosts, { recursive: true });
-  writeFileSync(join(folder, '.log-lens'), '');
-  return folder;
+/** Does what a click on the leader's archive does. */
+async function openArchive(server, folder) {
+  const archive = { uri: pathToFileURL(join(folder, `${LEADER}.tar.gz`)).href };
+  await server.request('logLens/bundle/isCollected', archive);
+  const { serverLog: uri } = await server.request('logLens/bundle/open', archive);
+  const { bytes } = await server.request('logLens/bundle/stat', { uri });
+  const { base64 } = await server.request('logLens/bundle/read', { uri, from: 0, bytes });
+  return { uri, text: Buffer.from(base64, 'base64').toString() };
+}
+
+function openFile(_server, folder) {
+  const path = join(folder, LEADER, 'zookeeper.log');
+  return { uri: pathToFileURL(path).href, text: readFileSync(path, 'utf8') };
 }

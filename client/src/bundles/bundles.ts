@@ -40,7 +40,7 @@ export class BundleView implements vscode.Disposable {
   /** Fires when an archive is opened or closed. */
   readonly onDidChange = this.#changed.event;
   readonly #view: vscode.TreeView<BundleItem>;
-  readonly #restartListener: vscode.Disposable;
+  readonly #listeners: vscode.Disposable;
   #roots: readonly Extract<BundleItem, { kind: 'root' }>[] = [];
   /** True while the language server runs only to check archives that were clicked. */
   #isServerTemporary = false;
@@ -70,7 +70,14 @@ export class BundleView implements vscode.Disposable {
       for (const { file } of this.#roots) void this.#load(file).catch(() => undefined);
     };
     loadAll();
-    this.#restartListener = server.onDidRestart(loadAll);
+    const loadUnfinished = (): void => {
+      for (const { file, contents } of this.#roots)
+        if (contents && 'isUnfinished' in contents) void this.#load(file).catch(() => undefined);
+    };
+    this.#listeners = vscode.Disposable.from(
+      server.onDidRestart(loadAll),
+      server.onDidLearnMore(({ members }) => members && loadUnfinished()),
+    );
   }
 
   /**
@@ -147,7 +154,7 @@ export class BundleView implements vscode.Disposable {
   }
 
   dispose(): void {
-    this.#restartListener.dispose();
+    this.#listeners.dispose();
     this.#view.dispose();
     this.#changed.dispose();
   }
@@ -214,12 +221,18 @@ export class BundleView implements vscode.Disposable {
       return [
         ...notes.map((text): BundleItem => ({ kind: 'note', text: withoutName(text, name) })),
         ...entries.map((entry): BundleItem => ({ kind: 'entry', entry, isOnlyChild: entries.length === 1 })),
+        ...('isUnfinished' in folder ? [unfinishedNote()] : []),
       ];
     } catch (error) {
       return [{ kind: 'note', text: error instanceof Error ? error.message : String(error) }];
     }
   }
 }
+
+const unfinishedNote = (): BundleItem => ({
+  kind: 'note',
+  text: t('Captures and tcpmon data are not listed yet'),
+});
 
 const needsServer = (document: vscode.TextDocument): boolean => isHandledLog(document) || isNotes(document);
 

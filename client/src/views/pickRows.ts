@@ -176,11 +176,15 @@ export function rowsOf(
 }
 
 /** Keeps the place of a late finding. Very large logs are analysed only when the incidents are asked for. */
-const noFindingRow = ({ still }: Correlation): PickRow => ({
-  ...plainRow('no finding', `$(question)  ${still ? t('Cause unknown') : t('Cause not known yet')}`),
-  description: t('Enter lists the incidents'),
-  command: SHOW_INCIDENTS,
-});
+function noFindingRow({ still, pending }: Correlation): PickRow {
+  const isReading = pending.length > 0;
+  const icon = isReading ? 'loading~spin' : 'question';
+  return {
+    ...plainRow('no finding', `$(${icon})  ${still ? t('Cause unknown') : t('Cause not known yet')}`),
+    description: isReading ? t('Reading captures and tcpmon data') : t('Enter lists the incidents'),
+    command: SHOW_INCIDENTS,
+  };
+}
 
 /** Builds the row that says what was not compared. It may arrive late, and so belongs at the end. */
 export const uncomparedRows = ({ before }: Correlation): PickRow[] =>

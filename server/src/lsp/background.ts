@@ -5,9 +5,15 @@ const IDLE_MS = 1_000;
 /** Work begins after this long even if requests keep coming. */
 const MAX_POSTPONED_MS = 15_000;
 
+/** A user's next request usually follows an answer within this time, such as for the colours of a log. */
+const FOLLOW_MS = 300;
+
 /** Runs background work between requests. */
 export class Background {
   #lastRequestAt = -Infinity;
+  #lastResponseAt = -Infinity;
+  /** How many requests are being worked on. */
+  #answering = 0;
   /** Work that waits until the server is idle, by key. */
   readonly #waiting = new Map<string, () => Promise<unknown>>();
   #isRunning = false;
@@ -15,6 +21,25 @@ export class Background {
   /** Records that a request has arrived. */
   noteRequest(): void {
     this.#lastRequestAt = performance.now();
+    this.#answering++;
+  }
+
+  /** Records that a request has its response. */
+  noteResponse(): void {
+    this.#lastResponseAt = performance.now();
+    this.#answering--;
+  }
+
+  /** Lets a request wait for background work, which then does not wait for that request. */
+  async whileWaiting(work: Promise<void>): Promise<void> {
+    this.#answering--;
+    await work.finally(() => this.#answering++);
+  }
+
+  /** Resolves once the requests have their answers and no more follow, or the maximum delay has passed. */
+  whenAnswered(): Promise<void> {
+    const dueAt = (): number => (this.#answering > 0 ? performance.now() : this.#lastResponseAt) + FOLLOW_MS;
+    return waitUntil(dueAt, { keepsAlive: true });
   }
 
   /**
@@ -39,7 +64,7 @@ export class Background {
   async #run(): Promise<void> {
     this.#isRunning = true;
     while (this.#waiting.size > 0) {
-      await this.#waitUntilIdle();
+      await waitUntil(() => this.#lastRequestAt + IDLE_MS);
       const [key, work] = [...this.#waiting][0] ?? [];
       if (key === undefined || !work) break;
       this.#waiting.delete(key);
@@ -47,13 +72,17 @@ export class Background {
     }
     this.#isRunning = false;
   }
+}
 
-  async #waitUntilIdle(): Promise<void> {
-    const deadline = performance.now() + MAX_POSTPONED_MS;
-    for (;;) {
-      const remaining = Math.min(this.#lastRequestAt + IDLE_MS, deadline) - performance.now();
-      if (remaining <= 0) return;
-      await new Promise((resolve) => setTimeout(resolve, remaining).unref());
-    }
+/** Waits for a time that may move on meanwhile, but no longer than the maximum delay. */
+async function waitUntil(dueAt: () => number, { keepsAlive = false } = {}): Promise<void> {
+  const deadline = performance.now() + MAX_POSTPONED_MS;
+  for (;;) {
+    const remaining = Math.min(dueAt(), deadline) - performance.now();
+    if (remaining <= 0) return;
+    await new Promise((resolve) => {
+      const timer = setTimeout(resolve, remaining);
+      if (!keepsAlive) timer.unref();
+    });
   }
 }

@@ -11,12 +11,14 @@ import { CannotAnswer } from '../correlation/pivot.ts';
 import { inDocumentLines } from '../files/excerpts/documentLines.ts';
 import type { SystemProblem } from '../protocol/bundle.ts';
 import { TooManyFiles } from '../workspace/workspace.ts';
+import { DeferredTraffic } from '../workspace/deferredTraffic.ts';
 import { Background } from './background.ts';
 import type { Context, Delegate, Handler, RawRequest } from './context.ts';
 import { Editor } from './editor.ts';
 import { FollowUp } from './followUp.ts';
 import { withCanonicalUris } from './incomingUris.ts';
 import { commandRequests, type Request, requests } from './requests.ts';
+import { trafficReader } from './trafficReader.ts';
 
 /** Options for running work in threads. Without them, everything runs on the calling thread. */
 export interface ServerOptions {
@@ -33,16 +35,12 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
   const background = new Background();
   const editor = new Editor(connection, indexer);
   const delegate = delegateFor?.(editor);
-  const context = {
-    connection,
-    editor,
-    background,
-    delegate,
-    followUp: new FollowUp(connection, background),
-  };
+  const followUp = new FollowUp(connection, background);
+  const context = { connection, editor, background, delegate, followUp };
+  editor.workspace.traffic = new DeferredTraffic(trafficReader(connection, background, followUp));
   if (delegate) editor.workspace.fileLimit = delegate.fileLimit;
   editor.onReady = () =>
-    void editor.workspace.snapshot().catch((error: unknown) => {
+    void editor.workspace.logsFirst().catch((error: unknown) => {
       if (error instanceof TooManyFiles) delegate?.start();
     });
 
@@ -120,6 +118,7 @@ async function answer(
     return fallback === undefined ? internalError() : fallback;
   } finally {
     subscription.dispose();
+    context.background.noteResponse();
   }
 }
 

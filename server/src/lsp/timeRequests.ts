@@ -16,7 +16,7 @@ export async function findDefaultZone(
   params: Pick<TypedTime, 'beside'> | undefined,
   signal: AbortSignal,
 ): Promise<DefaultZone | null> {
-  const snapshot = await editor.workspace.snapshot(undefined, signal);
+  const snapshot = await editor.workspace.logsFirst(undefined, signal);
   const own = await zoneOfOpenLog(snapshot, params?.beside);
   return own
     ? { ...own, isOfOpenLog: true }
@@ -29,7 +29,7 @@ export async function listDays(
   { time, uri, beside }: DaysParams,
   signal: AbortSignal,
 ): Promise<TimeOnDay[]> {
-  const snapshot = await editor.workspace.snapshot(uri, signal);
+  const snapshot = await editor.workspace.logsFirst(uri, signal);
   const log = uri === undefined ? undefined : await snapshot.datedLog(uri, { signal });
   const readings = await readingsOf(time, log ? defaultsOfLog(log) : await defaultsBeside(snapshot, beside));
   return readings.map(({ from, to, zone }) => {

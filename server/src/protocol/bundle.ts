@@ -32,6 +32,8 @@ export interface OpenedBundle {
   logs: number;
   /** URI of the current file of a server's log, if it has any. */
   serverLog?: string;
+  /** Present while its captures and tcpmon data are not listed. `logLens/settled` signals when they are. */
+  isUnfinished?: true;
   /** Sentences that say what was skipped, and why. */
   notes: string[];
 }

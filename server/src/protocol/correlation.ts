@@ -68,7 +68,7 @@ export interface Correlation {
   openLogs?: LogHits[];
   /** The names that stand for the writers of excerpts which show no host or myid: `server at line 12`. */
   placeholderNames?: string[];
-  /** URIs of logs that cannot be read yet. Their results follow later. */
+  /** URIs of the archives, folders and files whose captures and tcpmon data are still being read. No cause is named until then. */
   pending: string[];
   /** Files that look like logs, archives or supported data but were not read. */
   unread?: UnreadFile[];
@@ -369,9 +369,10 @@ export interface Mark extends Hit {
  * Lists the logs that must still be read before a provisional answer is final. It includes the pivot's own
  * log while that log's server is unknown.
  */
-export function awaitedUris({ logs, openLogs = [], gc = [], window, pivot }: Correlation): string[] {
+export function awaitedUris(answer: Correlation): string[] {
+  const { logs, openLogs = [], gc = [], window, pivot, pending } = answer;
   const probed = [...logs, ...openLogs].filter(({ provisional }) => provisional).map(({ uri }) => uri);
   const unreadGcLogs = gc.filter(({ provisional }) => provisional).flatMap((verdict) => verdict.logs);
   const pivotUris = window.provisional && pivot.uri !== undefined ? [pivot.uri] : [];
-  return [...new Set([...probed, ...unreadGcLogs, ...pivotUris])];
+  return [...new Set([...probed, ...unreadGcLogs, ...pivotUris, ...pending])];
 }

@@ -13,11 +13,13 @@ import type { Snapshot } from './snapshot.ts';
 const CONCURRENCY = 3;
 
 /**
- * Runs all passes over the server logs. `onProgress` receives the progress, from 0 to 1. Never rejects.
+ * Runs all passes over the server logs. `onProgress` receives the progress, from 0 to 1. Never rejects, and
+ * leaves the rest unread after `signal`.
  */
 export async function readServerLogs(
   snapshot: Snapshot,
   onProgress?: (share: number) => void,
+  signal?: AbortSignal,
 ): Promise<void> {
   const { context } = snapshot;
   const logs = distinctFiles(
@@ -39,7 +41,7 @@ export async function readServerLogs(
       onProgress?.(done / total);
     };
     // The error is reported later, by the code that needs this result.
-    await read({ progress }).catch(() => undefined);
+    if (!signal?.aborted) await read({ progress, signal }).catch(() => undefined);
     progress(size);
   };
   const index = (log: LogFile): Promise<void> => run(log, (control) => log.timeIndex(control));

@@ -11,6 +11,13 @@ export interface KnownServers {
   clockErrors?: ClockErrors;
 }
 
+/** The inputs from which the logs were dated. */
+export interface DatingBasis {
+  readonly servers: ServerOfLog | undefined;
+  readonly readAll: boolean;
+  readonly unread: number;
+}
+
 /** What a snapshot needs in addition to its files. */
 export interface ContextOf<Snapshot> {
   readonly settings: Settings;

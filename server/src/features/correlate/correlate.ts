@@ -51,7 +51,7 @@ export async function correlate(
   const shouldReport = ({ uri }: UnreadFile): boolean =>
     !queriedOtherUris.has(uri) && (scope.scope.name !== 'open' || openUris.includes(uri));
   const unread = listUnreadFiles(snapshot).filter(shouldReport);
-  return { ...answer, unread };
+  return { ...answer, unread, pending: [...snapshot.pending] };
 }
 
 /** Finds the line or the time that a question starts from. Rejects with {@link CannotAnswer}. */

@@ -48,5 +48,13 @@ export async function finishCorrelation(
     : correlation;
   const explained = await withWhatHappenedAround(withServers, snapshot, { ...control, isKnown: !isFinal });
   const answer = await marked({ ...explained, ...(finding && { incident: finding }) });
+  // The traffic could overturn every statement. The lines to jump to stay.
+  if (correlation.pending.length + snapshot.pending.length > 0)
+    return {
+      ...withServers,
+      pivot: answer.pivot,
+      logs: answer.logs,
+      ...(answer.openLogs && { openLogs: answer.openLogs }),
+    };
   return before ? { ...answer, before: await rowsBefore(answer, snapshot, control) } : answer;
 }

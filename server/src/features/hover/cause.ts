@@ -21,13 +21,15 @@ const cachedIncidents = cached((snapshot: Snapshot) => incidents(snapshot).catch
 
 /**
  * Finds the incident or problem whose cause a record proves. A repeat of that line, or the signature of a
- * known bug, counts too. Large logs give a result only if their incidents have already been found.
+ * known bug, counts too. Large logs give a result only if their incidents have already been found, and
+ * none is given before the captures and tcpmon data are read.
  */
 export async function findCauseOf(
   record: LogRecord,
   { uri, at }: { readonly uri: string; readonly at: Instant },
   snapshot: Snapshot,
 ): Promise<ListedFinding | undefined> {
+  if (snapshot.pending.length > 0) return undefined;
   const isSmall = snapshot.logs.reduce((sum, { size }) => sum + size, 0) <= MAX_ANALYSED_BYTES;
   if (!isSmall && !incidentsIfReady(snapshot)) return undefined;
   const { incidents: all = [], problems = [] } = (await cachedIncidents(snapshot)) ?? {};

@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { findLogsInArchives } from '../../files/archives/bundleDiscovery.ts';
+import type { Bundle } from '../../files/archives/bundles.ts';
 import { isCollectedArchive } from '../../files/archives/collectedArchive.ts';
 import { localPath } from '../../files/fileUris.ts';
 import { type LogFile, readingProblem, withoutReplaced } from '../../files/logFile.ts';
@@ -39,20 +40,27 @@ export async function openBundle(
   const { file } = location;
   return withReadableErrors(workspace, location, control, async () => {
     const { bundles } = workspace.catalogue;
-    const { files } = await bundles.list({ file, inside: [] }, control);
-    const inside = await findLogsInArchives(bundles, { named: [file] }, control);
+    const { files } = await bundles.listSoFar({ file, inside: [] }, control);
+    const inside = await findLogsInArchives(bundles, { named: [file] }, { ...control, depth: 'so far' });
     const { logs, unusable } = await workspace.catalogue.findAll(inside.uris);
+    const serverLog = currentServerLog(logs);
+    const isUnfinished = inside.unfinished.length > 0;
+    if (isUnfinished && !serverLog) {
+      for (const uri of inside.unfinished)
+        await bundles.list(parseBundleUri(uri) ?? { file, inside: [] }, control);
+      return openBundle(workspace, params, control);
+    }
     const otherLogs = unusable.filter(({ genericLog }) => genericLog && workspace.settings.otherLogs);
     control.signal?.throwIfAborted();
     workspace.openBundles = [...workspace.openBundles.filter((open) => open !== file), file];
     const note = (uri: string, words: string): string => t('{0}: {1}.', workspace.shownPath(uri), words);
-    const serverLog = currentServerLog(logs);
     return {
       uri: bundleUri({ file, inside: [''] }),
       name: workspace.shownPath(file),
       files: files.size,
       logs: withoutReplaced(logs).length + otherLogs.length,
       ...(serverLog && { serverLog: serverLog.uri }),
+      ...(isUnfinished && { isUnfinished }),
       notes: [
         ...inside.notes.map(({ uri, reason }) => note(uri, reason)),
         ...inside.unusable.map(({ uri, reason }) => note(uri, reason)),
@@ -83,7 +91,7 @@ export function closeBundle(workspace: Workspace, params: BundleParams): null {
   return null;
 }
 
-/** Lists a folder of an archive, folders first. Rejects like {@link openBundle}. */
+/** Lists a folder of an archive as far as it has been read, folders first. Rejects like {@link openBundle}. */
 export async function listBundle(
   workspace: Workspace,
   params: BundleParams,
@@ -92,7 +100,7 @@ export async function listBundle(
   const location = locationOf(params);
   return withReadableErrors(workspace, location, control, async () => {
     const { outer, path } = splitLocation(location);
-    const { files } = await workspace.catalogue.bundles.list(outer, control);
+    const { files } = await workspace.catalogue.bundles.listSoFar(outer, control);
     const prefix = path === '' ? '' : `${path}/`;
     const entries = new Map<string, BundleEntry>();
     for (const name of files.keys()) {
@@ -121,13 +129,20 @@ export async function statBundle(
   const location = locationOf(params);
   return withReadableErrors(workspace, location, control, async () => {
     const { outer, path } = splitLocation(location);
-    const { files, changedMs } = await workspace.catalogue.bundles.list(outer, control);
-    const file = files.get(path);
-    if (file) return { kind: 'file', bytes: file.size, changedMs };
-    const isFolder = path === '' || [...files.keys()].some((name) => name.startsWith(`${path}/`));
-    if (!isFolder) throw Object.assign(new Error(t('no such file')), { code: 'ENOENT' });
-    return { kind: 'folder', bytes: 0, changedMs };
+    const { bundles } = workspace.catalogue;
+    const stat =
+      statIn(await bundles.listSoFar(outer, control), path) ??
+      statIn(await bundles.list(outer, control), path);
+    if (!stat) throw Object.assign(new Error(t('no such file')), { code: 'ENOENT' });
+    return stat;
   });
+}
+
+function statIn({ files, changedMs }: Bundle, path: string): BundleStat | undefined {
+  const file = files.get(path);
+  if (file) return { kind: 'file', bytes: file.size, changedMs };
+  const isFolder = path === '' || [...files.keys()].some((name) => name.startsWith(`${path}/`));
+  return isFolder ? { kind: 'folder', bytes: 0, changedMs } : undefined;
 }
 
 /**

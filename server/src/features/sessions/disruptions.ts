@@ -40,8 +40,8 @@ const isQuickToAnalyse = ({ logs }: Snapshot, maxBytes: number): boolean =>
   logs.reduce((sum, { size, decoded }) => sum + (decoded?.samples ? 0 : size), 0) <= maxBytes;
 
 /**
- * Returns the incidents of a log's ensemble. Undefined if the ensemble is ambiguous, or more than `maxBytes`
- * would have to be analysed.
+ * Returns the incidents of a log's ensemble. Undefined if the ensemble is ambiguous, its traffic is still being
+ * read, or more than `maxBytes` would have to be analysed.
  */
 export async function incidentsAround(
   uri: string | undefined,
@@ -49,7 +49,7 @@ export async function incidentsAround(
   maxBytes: number,
 ): Promise<ClusterIncidents | undefined> {
   const snapshot = all.forLog(uri);
-  if (snapshot.knownEnsembles.length > 1) return undefined;
+  if (snapshot.knownEnsembles.length > 1 || all.pending.length > 0) return undefined;
   return (
     incidentsIfReady(snapshot) ?? (isQuickToAnalyse(snapshot, maxBytes) ? findIncidents(snapshot) : undefined)
   );

@@ -128,7 +128,7 @@ async function resolvePosition(
   if ('line' in at) return { line: at.line };
   // An offset past the end selects the last line.
   if ('byte' in at) return { line: (await lineOfHit(log, at.byte, control)) ?? Infinity };
-  const snapshot = await workspace.snapshot(log, control.signal);
+  const snapshot = await workspace.logsFirst(log, control.signal);
   const datedLog = await snapshot.datedLog(log.uri, control);
   const { log: dated, clock } = datedLog ?? { log, clock: undefined };
   const { dialect } = dated;

@@ -32,6 +32,8 @@ export interface LogsInArchives {
    * large.
    */
   readonly notOpened: readonly string[];
+  /** URIs of the collected archives whose bulky files were not listed. */
+  readonly unfinished: readonly string[];
 }
 
 /** The maximum total size of archives that are extracted without the user naming them. */
@@ -50,7 +52,7 @@ const CONCURRENT_ESTIMATES = 16;
 export async function findLogsInArchives(
   bundles: Bundles,
   { named, others = [] }: { readonly named: readonly string[]; readonly others?: readonly string[] },
-  { signal, onProgress }: SearchControl = {},
+  { signal, onProgress, depth = 'whole' }: SearchControl = {},
 ): Promise<LogsInArchives> {
   const requested = new Set([...named, ...(await collectedAmong(others))]);
   const unrequested = others.filter((uri) => !requested.has(uri));
@@ -58,6 +60,9 @@ export async function findLogsInArchives(
   const costs = await mapConcurrently(candidates, CONCURRENT_ESTIMATES, (uri) =>
     BUNDLE_EXTENSION.test(uri) ? bundles.unpackCost(uri) : Promise.resolve(0),
   );
+  if (costs.reduce((sum, cost) => sum + cost, 0) > MAX_AUTO_BYTES)
+    for (const [index, uri] of candidates.entries())
+      if (costs[index] !== 0 && (await bundles.isCollected(uri))) costs[index] = 0;
   let bytesLeft = MAX_AUTO_BYTES;
   const chosen = candidates.filter((_, index) => {
     const cost = costs[index] ?? 0;
@@ -69,7 +74,7 @@ export async function findLogsInArchives(
   signal?.throwIfAborted();
   const archives = [...requested, ...chosen];
   const progress = onProgress && (await ExtractionProgress.of(archives, bundles, onProgress));
-  const search: Search = { bundles, requested, listed: 0 };
+  const search: Search = { bundles, depth, requested, listed: 0 };
   const parts = await mapConcurrently(archives, CONCURRENT_LISTINGS, (uri) =>
     findLogsIn({ file: uri, inside: [] }, search, {
       signal,
@@ -82,13 +87,18 @@ export async function findLogsInArchives(
     markdown: parts.flatMap(({ markdown }) => markdown),
     unusable: parts.flatMap(({ unusable }) => unusable),
     notes: parts.flatMap(({ notes }) => notes),
+    unfinished: parts.flatMap(({ unfinished }) => unfinished),
     notOpened: unrequested.filter((uri) => !opened.has(uri)),
   };
 }
 
-interface SearchControl extends Pick<TaskControl, 'signal'> {
+/** How much of a collected archive is listed: all, all if that needs no waiting, or only what precedes its bulky files. */
+export type ListingDepth = 'whole' | 'so far' | 'start';
+
+export interface SearchControl extends Pick<TaskControl, 'signal'> {
   /** Gets the share of the archives that is extracted, and 1 at the end. Not called if none has to be. */
   readonly onProgress?: ((share: number) => void) | undefined;
+  readonly depth?: ListingDepth;
 }
 
 /** Selects the archives that are beside the marker of `log-lens collect`. */
@@ -143,6 +153,7 @@ type ArchiveDiscovery = Omit<LogsInArchives, 'notOpened'>;
 /** One search of archives, with the number of files that they have listed so far. */
 interface Search {
   readonly bundles: Bundles;
+  readonly depth: ListingDepth;
   readonly requested: ReadonlySet<string>;
   listed: number;
 }
@@ -161,14 +172,14 @@ async function findLogsIn(
   search: Search,
   control: TaskControl,
 ): Promise<ArchiveDiscovery> {
-  const { bundles } = search;
   const uri = location.inside.length === 0 ? location.file : bundleUri(location);
-  const none: ArchiveDiscovery = { uris: [], markdown: [], unusable: [], notes: [] };
+  const none: ArchiveDiscovery = { uris: [], markdown: [], unusable: [], notes: [], unfinished: [] };
   if (location.inside.length >= MAX_NESTED)
     return { ...none, notes: [{ uri, incomplete: true, reason: nestedText() }] };
   if (search.listed > MAX_LISTED && !search.requested.has(uri)) return { ...none, notes: [tooMany(uri)] };
   try {
-    const { files, notes, problem } = await bundles.list(location, control);
+    const { listing, failures } = await listToDepth(location, search, control);
+    const { files, notes, problem, whole } = listing;
     search.listed += files.size;
     const { chosen, markdown, note } = await chooseIn(files);
     const parts: ArchiveDiscovery[] = [
@@ -196,20 +207,44 @@ async function findLogsIn(
       uris,
       markdown: markdown.map((path) => bundleUri(inside(path))),
       notes: note ? [{ uri, ...note }] : [],
+      unusable: failures.map((error) => unreadable(uri, error)),
+      unfinished: whole ? [uri] : [],
     });
     return {
       uris: parts.flatMap((part) => part.uris),
       markdown: parts.flatMap((part) => part.markdown),
       unusable: parts.flatMap((part) => part.unusable),
       notes: parts.flatMap((part) => part.notes),
+      unfinished: parts.flatMap((part) => part.unfinished),
     };
   } catch (error) {
     control.signal?.throwIfAborted();
     if (error instanceof CannotList && error.isPlain)
       return { ...none, uris: [location.inside.length === 0 ? uri : bundleUri(location)] };
-    return {
-      ...none,
-      unusable: [{ uri, problem: 'unreadable', reason: readingProblem(error), fingerprint: '' }],
-    };
+    return { ...none, unusable: [unreadable(uri, error)] };
   }
 }
+
+/** Lists an archive. If there is no room for its bulky files, its logs are still listed, beside that failure. */
+async function listToDepth(
+  location: BundleLocation,
+  { bundles, depth }: Search,
+  control: TaskControl,
+): Promise<{ listing: ArchiveListing; failures: unknown[] }> {
+  const start = await bundles.listStart(location, control);
+  if (!start.whole || depth === 'start') return { listing: start, failures: [] };
+  if (depth === 'so far') return { listing: start.whole.done() ?? start, failures: [] };
+  try {
+    return { listing: await start.whole(control), failures: [] };
+  } catch (error) {
+    control.signal?.throwIfAborted();
+    return { listing: start, failures: [error] };
+  }
+}
+
+const unreadable = (uri: string, error: unknown): Unusable => ({
+  uri,
+  problem: 'unreadable',
+  reason: readingProblem(error),
+  fingerprint: '',
+});

@@ -9,6 +9,7 @@ import { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
 import { openArchivedLog } from './archivedLog.ts';
 import { BUNDLE_MARK } from './bundleName.ts';
+import { isCollectedArchive } from './collectedArchive.ts';
 import { fileContent, type Content } from './content.ts';
 import { needsFullDecompression, type ArchiveListing, listArchive, CannotList } from './listArchive.ts';
 import { UnpackedStore } from './unpackedStore.ts';
@@ -30,6 +31,8 @@ interface Cache {
   readonly listings: Map<string, (control?: TaskControl) => Promise<ArchiveListing>>;
   /** How many bytes must be decompressed to list each archive. */
   readonly costs: Map<string, Promise<number>>;
+  /** Whether each archive is one of `log-lens collect`. */
+  readonly collected: Map<string, Promise<boolean>>;
 }
 
 /** Lists archives and opens the logs in them. Listings are cached until a file changes. */
@@ -42,7 +45,7 @@ export class Bundles {
   constructor(
     store = new UnpackedStore(),
     limits = BUNDLE_LIMITS,
-    cache: Cache = { listings: new Map(), costs: new Map() },
+    cache: Cache = { listings: new Map(), costs: new Map(), collected: new Map() },
     contentOf = fileContent,
   ) {
     this.store = store;
@@ -71,14 +74,26 @@ export class Bundles {
    * Lists an archive. `inside` is the path to a nested one, or [] for one on disk. Rejects with
    * {@link CannotList}, an I/O error or the signal's reason.
    */
-  async list({ file, inside }: BundleLocation, control?: TaskControl): Promise<Bundle> {
+  async list(location: BundleLocation, control?: TaskControl): Promise<Bundle> {
+    const start = await this.listStart(location, control);
+    return withListing(start, await start.whole?.(control));
+  }
+
+  /** Like {@link list}, but does not wait for the bulky files of a collected archive. */
+  async listSoFar(location: BundleLocation, control?: TaskControl): Promise<Bundle> {
+    const start = await this.listStart(location, control);
+    return withListing(start, start.whole?.done());
+  }
+
+  /** Like {@link list}, but stops at the bulky files of a collected archive, even if they have been read. */
+  async listStart({ file, inside }: BundleLocation, control?: TaskControl): Promise<Bundle> {
     if (inside.length >= MAX_NESTED) throw new CannotList(nestedText());
     const path = fileURLToPath(file);
     const { changedMs, ...content } = await this.#contentOf(path);
     let root = path;
     let listing = await this.#listingOf(content, basename(path), control);
     for (const name of inside) {
-      const next = listing.files.get(name);
+      const next = await fileIn(listing, name, control);
       if (!next) throw noSuchFile();
       root = pathInside(root, listing, name);
       listing = await this.#listingOf(next, basename(root), control);
@@ -104,14 +119,28 @@ export class Bundles {
     }
   }
 
+  /** Whether `log-lens collect` wrote an archive on disk. False if it cannot be read. */
+  async isCollected(file: string): Promise<boolean> {
+    try {
+      const content = await this.#contentOf(fileURLToPath(file));
+      const { collected } = this.#cache;
+      const result =
+        collected.get(content.key) ?? content.withSource(({ source }) => isCollectedArchive(source));
+      collected.set(content.key, result);
+      return await result;
+    } catch {
+      return false;
+    }
+  }
+
   /** Finds a file in an archive. Rejects like {@link list}. */
   async contentOf(
     { file, inside }: BundleLocation,
     control?: TaskControl,
   ): Promise<Content & { readonly path: string }> {
-    const bundle = await this.list({ file, inside: inside.slice(0, -1) }, control);
     const name = inside.at(-1) ?? '';
-    const content = bundle.files.get(name);
+    const bundle = await this.listSoFar({ file, inside: inside.slice(0, -1) }, control);
+    const content = await fileIn(bundle, name, control);
     if (!content) throw noSuchFile();
     return { ...content, path: join(bundle.root, ...name.split('/')) };
   }
@@ -161,6 +190,17 @@ const MAX_LISTINGS = 2_000;
 /** The message for an archive that is nested too deeply. */
 export const nestedText = (): string =>
   t('nested archives are read only {0} levels deep. Extract the outer ones manually', MAX_NESTED);
+
+/** Finds a file in an archive, and lists the rest of that only if its start lacks the file. */
+const fileIn = async (
+  { files, whole }: ArchiveListing,
+  name: string,
+  control?: TaskControl,
+): Promise<Content | undefined> => files.get(name) ?? (await whole?.(control))?.files.get(name);
+
+/** Replaces the listing of a bundle, if there is another. */
+const withListing = (bundle: Bundle, listing: ArchiveListing | undefined): Bundle =>
+  listing ? { ...listing, changedMs: bundle.changedMs, root: bundle.root } : bundle;
 
 const noSuchFile = (): Error => Object.assign(new Error(t('no such file')), { code: 'ENOENT' });
 

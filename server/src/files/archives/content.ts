@@ -11,6 +11,7 @@ import { entrySource, type TarEntry } from '../../decoders/unpack/tar.ts';
 import { type CompressionFormat, unpackStream } from '../../decoders/unpack/unpackers.ts';
 import { withinLimits } from '../../decoders/unpack/withinLimits.ts';
 import type { ZipEntry } from '../../decoders/unpack/zip.ts';
+import { untilBulkyRest } from './collectedArchive.ts';
 import { writeLog } from './exportedLog.ts';
 import { type ExportKind, wholeExport } from './exports.ts';
 import type { UnpackInto, UnpackedBytes, UnpackedStore } from './unpackedStore.ts';
@@ -93,6 +94,17 @@ export function decompressedContent(
 ): Content {
   const options = { store, size, limits };
   return storedContent(`${parent.key}\n${format}`, parent, identity, unpackStream(format), options);
+}
+
+/** Returns the start of a collected `.tar.gz`, which has its logs. `size` is the expected size of the whole tar. */
+export function startOfCollected(
+  parent: Content,
+  store: UnpackedStore,
+  size: number,
+  limits: Limits,
+): Content {
+  const unpack: Unpacker = (...args) => untilBulkyRest(unpackStream('gzip')(...args), size);
+  return storedContent(`${parent.key}\nstart`, parent, identity, unpack, { store, size, limits });
 }
 
 const identity = (source: ByteSource): ByteSource => source;

@@ -16,6 +16,7 @@ export class TempFile implements ByteSource {
   readonly #file: FileHandle;
   readonly #path: string;
   #size = 0;
+  #usedBytes = 0;
 
   private constructor(file: FileHandle, path: string) {
     this.#file = file;
@@ -39,6 +40,11 @@ export class TempFile implements ByteSource {
     return this.#size;
   }
 
+  /** The disk space that it takes. */
+  get usedBytes(): number {
+    return this.#usedBytes;
+  }
+
   get range(): FileRange {
     return { descriptor: this.#file.fd, offset: 0, size: this.#size };
   }
@@ -55,6 +61,7 @@ export class TempFile implements ByteSource {
     for (let at = 0; at < bytes.length;) {
       const { bytesWritten } = await this.#file.write(bytes, at, bytes.length - at, this.#size);
       this.#size += bytesWritten;
+      this.#usedBytes += bytesWritten;
       at += bytesWritten;
     }
   }

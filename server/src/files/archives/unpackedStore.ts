@@ -53,6 +53,8 @@ export class UnpackedStore {
   readonly #limits: StoreLimits;
   readonly #files = new Map<string, StoredFile>();
   readonly #pending = new Map<string, Promise<StoredFile>>();
+  /** How much of a file's disk space does not count against the limit, by key. */
+  readonly #allowances = new Map<string, number>();
   #folder: string | undefined;
   #folderVariable: string | undefined;
 
@@ -67,6 +69,11 @@ export class UnpackedStore {
   useFolder(folder: string, variable?: string): void {
     this.#folder = folder;
     this.#folderVariable = variable;
+  }
+
+  /** Lets a file take this much disk space beside the limit. */
+  allow(key: string, bytes: number): void {
+    this.#allowances.set(key, bytes);
   }
 
   has(key: string): boolean {
@@ -181,7 +188,7 @@ export class UnpackedStore {
       problem,
       cut,
       memory: target instanceof CompressedBytes ? target.memoryBytes : 0,
-      disk: target instanceof TempFile ? target.size : 0,
+      disk: target instanceof TempFile ? target.usedBytes : 0,
       readers: 0,
       isEvicted: false,
       close: () => {
@@ -196,14 +203,18 @@ export class UnpackedStore {
   }
 
   #evict(): void {
-    let { memory, disk } = this.usage;
+    const diskOf = (key: string, file: StoredFile): number =>
+      Math.max(0, file.disk - (this.#allowances.get(key) ?? 0));
+    let { memory } = this.usage;
+    let disk = [...this.#files].reduce((sum, [key, file]) => sum + diskOf(key, file), 0);
     for (const [key, file] of this.#files) {
       if (this.#files.size === 1 || (memory <= this.#limits.memory && disk <= this.#limits.disk)) return;
       const freesSpace =
-        (file.memory > 0 && memory > this.#limits.memory) || (file.disk > 0 && disk > this.#limits.disk);
+        (file.memory > 0 && memory > this.#limits.memory) ||
+        (diskOf(key, file) > 0 && disk > this.#limits.disk);
       if (!freesSpace) continue;
       memory -= file.memory;
-      disk -= file.disk;
+      disk -= diskOf(key, file);
       this.#drop(key);
     }
   }
