@@ -42,6 +42,7 @@ describe('a full temporary folder', () => {
     const at = ['--at', 'zk-1/zookeeper.log:1'];
     for (const [command = '', ...options] of [
       ['incidents'],
+      ['unusual'],
       ['correlate', ...at],
       ['correlate', ...at, '--format', 'markdown'],
       ['correlate', ...at, '--format', 'prompt'],

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { incidents } from '../features/incidents/incidents.ts';
-import { outputStyleFor } from '../features/render/incidentBlocks.ts';
+import { omissionBlocks, outputStyleFor } from '../features/render/incidentBlocks.ts';
 import { prepareForDisplay } from '../features/render/prepareForDisplay.ts';
 import { asText } from '../features/render/text.ts';
 import { mostCommonZone } from '../features/servers/cluster.ts';
@@ -68,6 +68,7 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
     print(
       asText([
         { text: `${unusualTitle(shown)} · ${unusualScope(shown, style)}` },
+        ...omissionBlocks(shown),
         unusualTable(shown, { ...style, isFull: args.all }),
         ...(shown.omitted > 0 ? [{ text: more }] : []),
       ]),
