@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gc } from '../../server/src/formats/gc/index.ts';
 import { UNDATED } from '../../server/src/log/instant.ts';
-import { dialectOf, headOf, stampsOf } from '../support/section.ts';
+import { dialectOf, headOf, sectionOf, stampsOf } from '../support/section.ts';
 import { assertFinderMatchesRecords } from './gcHelpers.ts';
 
 const fixtures = join(import.meta.dirname, '../fixtures/gc');
@@ -70,6 +70,40 @@ describe('recognition of GC logs', () => {
     const { reason } = gc.recognise(headOf('hello there', 'gc.log.0.current'));
     assert.equal(reason, 'no GC events found, the first line is "hello there"');
   });
+});
+
+describe('reading only the events', () => {
+  const stop = (uptime: number, seconds: string): string =>
+    `${uptime}.000: Total time for which application threads were stopped: ${seconds} seconds`;
+  const safepoint = (uptime: number, ns: number): string =>
+    `[${uptime}.000s][info][safepoint] Safepoint "Cleanup", Time since last: 1000 ns, Reaching safepoint: 1000 ns, At safepoint: 1000 ns, Total: ${ns} ns`;
+  const texts = {
+    'short and long stops': [
+      '1.000: [GC (Allocation Failure)  900K->400K(1024K), 0.0100000 secs]',
+      ...['0.0001000', '0.0499999', '0.0500000', '0.0001000', '0.0001000'].map((seconds, at) =>
+        stop(at + 2, seconds),
+      ),
+      ' CMS: abort preclean due to time 7.000: [CMS-concurrent-abortable-preclean: 0.500/5.000 secs]',
+    ].join('\n'),
+    'short and long safepoints': [
+      '[0.010s][info][gc] Using G1',
+      ...[9_999_999, 49_000_000, 50_000_000, 100_000_000].map((ns, at) => safepoint(at + 1, ns)),
+    ].join('\n'),
+    ...Object.fromEntries(
+      readdirSync(fixtures)
+        .filter((file) => file.endsWith('.log'))
+        .map((name) => [name, fixture(name)]),
+    ),
+  };
+  for (const [name, text] of Object.entries(texts))
+    it(`misses none in ${name}`, () => {
+      const eventsFor = (purpose?: 'events'): unknown[] =>
+        dialectOf(gc, text)
+          .read(sectionOf(text), undefined, purpose)
+          .filter(({ detail }) => !detail)
+          .map(({ line, stamp, level, message }) => [line, stamp, level, message]);
+      assert.deepEqual(eventsFor('events'), eventsFor());
+    });
 });
 
 describe('the header finder and the record reader', () => {

@@ -24,7 +24,11 @@ async function readTable(
   else {
     const yielder = new Yielder(control);
     const isMeasurement = hasMeasurements(dialect);
-    for await (const records of eachRecord(chunksOf(source), changesOnly(dialect), control.signal)) {
+    for await (const records of eachRecord(
+      chunksOf(source),
+      isMeasurement ? eventsOnly(dialect) : dialect,
+      control.signal,
+    )) {
       for (const record of records) if (!(record.detail && isMeasurement)) builder.add(record);
       control.progress?.(records.at(-1)?.byteOffset ?? source.size);
       await yielder.yieldIfDue();
@@ -33,15 +37,17 @@ async function readTable(
   return builder.finish();
 }
 
-/** Skips the socket samples that cannot show a change, which are most of them. */
-function changesOnly(dialect: Dialect): Dialect {
-  if (!dialect.mayMatter) return dialect;
+/** Skips most lines that cannot show an event: socket samples without a change, and short safepoints. */
+function eventsOnly(dialect: Dialect): Dialect {
   const keep = (line: string): string => {
     const bytes = Buffer.from(line);
     return dialect.mayMatter?.(bytes, 0, bytes.length) ? line : '';
   };
   return {
     ...dialect,
-    read: (section, memory) => dialect.read({ ...section, lines: section.lines.map(keep) }, memory),
+    read(section, memory) {
+      const lines = dialect.mayMatter ? section.lines.map(keep) : section.lines;
+      return dialect.read({ ...section, lines }, memory, 'events');
+    },
   };
 }

@@ -6,6 +6,18 @@ export const LINES_AROUND = 128;
 /** A stop (a safepoint of all threads) adds nothing if it outlasts the GCs inside it by less than this. */
 const MIN_EXCESS_MS = 50;
 
+const SHORT_STOP = String.raw`Total time for which application threads were stopped: 0[.,]0[0-4]\d{0,20} seconds`;
+const SHORT_SAFEPOINT = String.raw`Safepoint "\w{1,200}", [\w ,:]{1,200}Total: [0-4]?\d{1,7} ns`;
+const ROUTINE_LINE = new RegExp(
+  `${SHORT_STOP}|${SHORT_SAFEPOINT}|Application time: |Leaving safepoint region`,
+);
+
+/**
+ * Whether a line reports a stop below {@link MIN_EXCESS_MS}, or the time between two stops. Those are always
+ * details, and most of a log that prints them.
+ */
+export const isRoutineSafepoint = (line: string): boolean => ROUTINE_LINE.test(line);
+
 /**
  * Marks stops as DEBUG details if they only repeat the preceding GC pause, or are too short to matter. A stop
  * includes its GC, so their durations are never added. `records` are in file order.

@@ -1,10 +1,10 @@
-import type { Dialect, Section } from '../../../log/format.ts';
+import type { Dialect, Purpose, Section } from '../../../log/format.ts';
 import type { Stamp } from '../../../log/instant.ts';
 import type { LogRecord } from '../../../log/record.ts';
 import type { GcEvent } from '../gcEvent.ts';
 import { limitLine } from '../limitLine.ts';
 import { recordOf } from '../records.ts';
-import { hideRepeatedStops, LINES_AROUND } from '../repeatedStops.ts';
+import { hideRepeatedStops, isRoutineSafepoint, LINES_AROUND } from '../repeatedStops.ts';
 import { anchorAt } from './anchors.ts';
 import { LegacyClock, type LegacyTimeBase, JvmStarts } from './clock.ts';
 import { eventsIn, type LegacyEvent } from './events.ts';
@@ -35,7 +35,7 @@ export function legacyDialect(traits: LegacyTraits): Dialect {
     hasPauses: true,
     linesAround: LINES_AROUND,
     anchorAt,
-    read: (section) => hideRepeatedStops(recordsIn(section, clock())),
+    read: (section, _memory, purpose) => hideRepeatedStops(recordsIn(section, clock(), purpose)),
     tokens: (lines, index) => tokensOf(lines, index, clock()),
   };
 }
@@ -51,17 +51,25 @@ interface LineGroup {
   readonly endsInBracket: boolean[];
 }
 
-function recordsIn(section: Section, clock: LegacyClock): LogRecord[] {
+function recordsIn(section: Section, clock: LegacyClock, purpose: Purpose | undefined): LogRecord[] {
   const finder = new LegacyHeaderFinder(clock);
-  const encoder = new TextEncoder();
+  const isRoutine =
+    purpose === 'events' ? section.lines.map((line) => !line.includes('[') && isRoutineSafepoint(line)) : [];
   const records: LogRecord[] = [];
   let group: LineGroup | undefined;
   const finish = (): void => {
     if (!group) return;
-    for (const record of recordsOf(section, group, clock)) records.push(record);
+    const isLoneRoutineLine = isRoutine[group.from] && group.endsInBracket.length === 1;
+    if (!isLoneRoutineLine) for (const record of recordsOf(section, group, clock)) records.push(record);
   };
   section.lines.forEach((line, index) => {
-    const bytes = encoder.encode(line);
+    // The last line of a run is kept, because it dates the next lines, which may also continue it.
+    if (isRoutine[index] && isRoutine[index + 1] && finder.depth === 0) {
+      finish();
+      group = undefined;
+      return;
+    }
+    const bytes = Buffer.from(line);
     if (finder.startsRecord(bytes, 0, bytes.length)) {
       finish();
       group = { from: index, stamp: finder.stamp, startedAt: clock.startedAt, endsInBracket: [] };

@@ -7,7 +7,7 @@ import type { GcEvent, CpuTimes } from '../gcEvent.ts';
 import { limitLine } from '../limitLine.ts';
 import { parseDecimal } from '../quantities.ts';
 import { eventSpan, recordOf } from '../records.ts';
-import { hideRepeatedStops, LINES_AROUND } from '../repeatedStops.ts';
+import { hideRepeatedStops, isRoutineSafepoint, LINES_AROUND } from '../repeatedStops.ts';
 import { type DecoratedLine, decoratorsOf, type DecoratorLayout } from './decorators.ts';
 import { isExit } from './exit.ts';
 import { UnifiedHeaderFinder } from './headerFinder.ts';
@@ -73,7 +73,7 @@ const EVENT_LINE =
   /Pause |User=|Using [A-Z]|Safepoint "|Total time|Entering safepoint| Stall \(|(?:Concurrent|Collection|Generation) .{0,200}->/;
 
 function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose | undefined): LogRecord[] {
-  const lines = linesIn(section, layout, purpose === 'collections');
+  const lines = linesIn(section, layout, purpose);
   linkSummaries(lines);
   return lines.map((line) => {
     const { index, endIndex, stamp, text } = line;
@@ -95,11 +95,12 @@ function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose
   });
 }
 
-function linesIn(section: Section, layout: DecoratorLayout, skipsDetails: boolean): SectionLine[] {
+function linesIn(section: Section, layout: DecoratorLayout, purpose: Purpose | undefined): SectionLine[] {
   const finder = new UnifiedHeaderFinder(layout);
   const lines: SectionLine[] = [];
   section.lines.forEach((fullLine, index) => {
-    if (skipsDetails && !EVENT_LINE.test(fullLine)) return;
+    if (purpose === 'collections' && !EVENT_LINE.test(fullLine)) return;
+    if (purpose === 'events' && isRoutineSafepoint(fullLine)) return;
     const bytes = Buffer.from(fullLine);
     const stamp = finder.stampAt(bytes, 0, bytes.length);
     if (Number.isNaN(stamp)) {
