@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { basename } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
+import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { serverLog } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
@@ -78,6 +80,44 @@ describe('a report of sysstat', () => {
       const { out } = await run(files, 'correlate', '--at', 'zk-1/zookeeper.log:1', '.', '--all');
       assert.match(out, /10:01:00\.000 UTC +5 +pswpin\/s=0\.00 pswpout\/s=812\.00/);
     }
+  });
+
+  describe('for each day', () => {
+    const daily = (day: string, end = '23:50:01'): string =>
+      swapping(`2026-${day}`, '00:00:01', '00:10:01', '10:01:00', end);
+    const server = { 'zk-1/zookeeper.log': serverLog(1, '10:01:00 INFO QuorumPeer: LOOKING') };
+
+    it('is correlated only on its own day, if it is named after that', async () => {
+      const files = {
+        ...server,
+        'zk-1/sar28': daily('02-28'),
+        'zk-1/sar02': daily('03-02'),
+        'zk-1/sa03.txt': daily('03-03'),
+        'zk-1/sar04': daily('02-27') + daily('03-02', '23:40:01'),
+      };
+      const { out } = await run(files, 'correlate', '--at', 'zk-1/zookeeper.log:1', '.', '--json');
+      const landings = (JSON.parse(out) as Correlation).logs.map(
+        ({ uri, nearest, explanation }) => `${basename(uri)} ${nearest?.deltaMs ?? explanation}`,
+      );
+      assert.deepEqual(landings.sort(), [
+        'sa03.txt skipped, because it is the report of 2026-03-03',
+        'sar02 0',
+        'sar04 0',
+        'sar28 skipped, because it is the report of 2026-02-28',
+      ]);
+    });
+
+    for (const [name, reports] of Object.entries({
+      'beside that of today': { 'zk-1/sar01': daily('03-01'), 'zk-1/sar02': daily('03-02', '10:10:01') },
+      alone: { 'zk-1/sar01': daily('03-01') },
+    }))
+      it(`gets no other time zone if it is from yesterday, ${name}`, async () => {
+        const early = { 'zk-1/zookeeper.log': serverLog(1, '06:01:00 INFO QuorumPeer: LOOKING') };
+        const { path } = new LogFolder({ ...early, ...reports });
+        const { out } = await runCli(['incidents', '.', '--json'], { cwd: path });
+        assert.doesNotMatch(out, /would fit|the only time zone/);
+        assert.equal(/No server log overlaps zk-1\/sar01/.test(out), name === 'alone');
+      });
   });
 
   it('is not made of a banner alone', async () => {

@@ -5,6 +5,7 @@ import { MAX_DISORDER_MS } from '../log/tolerances.ts';
 import { formatMoment } from '../log/zone.ts';
 import type { LogHits } from '../protocol/correlation.ts';
 import { formatSpan } from '../protocol/spans.ts';
+import { HOUR_MS } from '../protocol/units.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { byRotation, nameOf, rotationSets } from '../workspace/rotation/rotation.ts';
 import type { SkippedArchives, CorrelationQuery } from './query.ts';
@@ -15,7 +16,7 @@ interface LogWithStart {
 }
 
 /**
- * Finds the compressed logs that need not be decompressed for a query, by URI. Each rotated file continues
+ * Finds the compressed logs and daily reports that need not be read for a query, by URI. Each rotated file continues
  * where the previous one ended, so the first timestamps show which files cover the window. If those
  * timestamps are not in rotation order, they prove nothing and no file of that set is skipped. Rejects with
  * an I/O error.
@@ -24,7 +25,7 @@ export async function findSkippableArchives(
   datedLogs: readonly DatedLog[],
   query: CorrelationQuery,
 ): Promise<SkippedArchives> {
-  const skipped = new Map<string, Pick<LogHits, 'landing' | 'explanation'>>();
+  const skipped = reportsOfOtherDays(datedLogs, query);
   if (!datedLogs.some(({ log }) => log.compressed && !log.compressed.isUnpacked())) return skipped;
   const logsWithDates = datedLogs.filter(
     ({ log: { dialect } }) => dialect.timeBase === 'local' || dialect.timeBase === 'utc',
@@ -42,6 +43,26 @@ export async function findSkippableArchives(
       else if (index > 0 && shift(start, -MAX_DISORDER_MS) > query.window.to)
         skipped.set(log.uri, startsAfter(start, query));
     }
+  }
+  return skipped;
+}
+
+function reportsOfOtherDays(
+  datedLogs: readonly DatedLog[],
+  { window }: CorrelationQuery,
+): Map<string, Pick<LogHits, 'landing' | 'explanation'>> {
+  const skipped = new Map<string, Pick<LogHits, 'landing' | 'explanation'>>();
+  for (const { log, clock } of datedLogs) {
+    const { day } = log.dialect;
+    if (!day) continue;
+    const explanation = t(
+      'skipped, because it is the report of {0}',
+      new Date(day.from).toISOString().slice(0, 10),
+    );
+    if (clock.toInstant(day.to) < window.from) skipped.set(log.uri, { landing: 'ends-before', explanation });
+    // The first row of a report covers the time since midnight or before.
+    else if (clock.toInstant(day.from) - HOUR_MS > window.to)
+      skipped.set(log.uri, { landing: 'starts-after', explanation });
   }
   return skipped;
 }

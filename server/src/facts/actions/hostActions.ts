@@ -107,8 +107,9 @@ async function indexHostLogs(
   { signal }: TaskControl,
 ): Promise<IndexedLog[]> {
   if (!snapshot.otherLogs.some((log) => isHostLog(log, snapshot))) return [];
+  // A daily report has only measurements.
   const all = (await snapshot.dateOtherLogs()).filter(
-    ({ log, clock }) => clock.undated === undefined && isHostLog(log, snapshot),
+    ({ log, clock }) => clock.undated === undefined && !log.dialect.day && isHostLog(log, snapshot),
   );
   const startOf = ({ log, clock }: DatedLog): number =>
     log.compressed?.firstStamp === undefined ? -Infinity : clock.toInstant(log.compressed.firstStamp);

@@ -6,6 +6,7 @@ import { cached } from '../../log/cached.ts';
 import { hasMeasurements } from '../../log/format.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
 import { formatSpan } from '../../protocol/spans.ts';
+import { HOUR_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -115,7 +116,7 @@ export async function countLogs(
 
 /**
  * Counts the messages that lead up to an instant, in bounded time: small logs in full, and a part of each large one.
- * Measurements are left to the key lines. Rejects with the signal's reason.
+ * Measurements are left to the key lines, and the reports of other days to Unusual. Rejects with the signal's reason.
  */
 export async function countLogsBefore(
   end: number,
@@ -123,7 +124,9 @@ export async function countLogsBefore(
   { signal }: TaskControl,
 ): Promise<CountedLogs> {
   const comparable = originalLogs(await allDatedLogs(snapshot, { signal }), snapshot).filter((dated) => {
-    const { log } = dated;
+    const { log, clock } = dated;
+    const { day } = log.dialect;
+    if (day && (clock.toInstant(day.from) > end || clock.toInstant(day.to) < end - HOUR_MS)) return false;
     return (
       hasDates(dated) && !log.dialect.describesState && !hasMeasurements(log.dialect) && !isFromExcerpts(log)
     );

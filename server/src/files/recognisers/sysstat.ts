@@ -1,11 +1,12 @@
 // Recognises the reports of sar, pidstat and mpstat, and the binary files that sar reads.
 import { t } from '#translate';
 import { CompressedBytes } from '../../decoders/unpack/compressedBytes.ts';
-import { datedChunks, sysstatReportIn } from '../../formats/detect.ts';
+import { DAILY_REPORT_NAME, datedChunks, headOf, sysstatReportIn } from '../../formats/detect.ts';
+import type { FileHead } from '../../log/format.ts';
 import { indexSource } from '../../passes/indexLog.ts';
 import { chunksOf } from '../../reading/records/eachRecord.ts';
-import type { ByteSource } from '../../reading/source/byteSource.ts';
-import type { LogFile } from '../logFile.ts';
+import { type ByteSource, bytesSource } from '../../reading/source/byteSource.ts';
+import type { LogFile, Unusable } from '../logFile.ts';
 import { runOnce } from '../runOnce.ts';
 import { asLines, type Candidate, knownFile, type Recogniser } from './candidate.ts';
 
@@ -18,9 +19,20 @@ export const sysstatData: Recogniser = (file) => {
   return knownFile(file, { reason: t('binary data of sysstat; convert it on its host with `{0}`', command) });
 };
 
+/** A host has a month of these, so no other format is asked about them. */
+export const dailySysstatReport: Recogniser = (file) => {
+  const { name, headBytes, source } = file;
+  if (!DAILY_REPORT_NAME.test(name)) return undefined;
+  return asReport(file, headOf(name, headBytes, headBytes.length === source.size));
+};
+
 export const sysstatReport: Recogniser = async (file) => {
   const { head, firstLines = head } = await asLines(file);
-  const report = sysstatReportIn(firstLines);
+  return asReport(file, firstLines);
+};
+
+function asReport(file: Candidate, head: FileHead): Unusable | undefined {
+  const report = sysstatReportIn(head);
   if (!report) return undefined;
   const { uri, fingerprint } = file;
   const { recognition, host } = report;
@@ -32,24 +44,47 @@ export const sysstatReport: Recogniser = async (file) => {
     recognition,
     dialect: recognition.dialect,
     stated: { host, isHostname: true },
-    ...datedText(file.access, recognition.dialect),
+    ...datedText(file.access, recognition.dialect, file.source.size),
   };
   return { uri, problem: 'foreign', fingerprint, reason: recognition.reason, genericLog };
-};
+}
+
+/** A report up to this size is quicker to rewrite again than to compress. */
+const MAX_SMALL_BYTES = 4 << 20;
 
 /** Rewrites the report on first use. Its rows keep their line numbers. */
 function datedText(
   access: Candidate['access'],
   dialect: LogFile['dialect'],
+  size: number,
 ): Pick<LogFile, 'read' | 'timeIndex'> {
-  const text = runOnce(() => access.read(rewrite));
+  const text =
+    size <= MAX_SMALL_BYTES
+      ? keptWeakly(() => access.read(rewriteSmall))
+      : runOnce(() => access.read(rewriteLarge));
   return {
     read: async (use) => use(await text()),
     timeIndex: runOnce(async (control) => indexSource(await text(), dialect, control)),
   };
 }
 
-async function rewrite(report: ByteSource): Promise<ByteSource> {
+/** Keeps a result only until the garbage collector takes it. */
+function keptWeakly(compute: () => Promise<ByteSource>): () => Promise<ByteSource> {
+  let kept: WeakRef<ByteSource> | undefined;
+  return async () => {
+    const source = kept?.deref() ?? (await compute());
+    kept = new WeakRef(source);
+    return source;
+  };
+}
+
+async function rewriteSmall(report: ByteSource): Promise<ByteSource> {
+  const chunks: Uint8Array[] = [];
+  for await (const chunk of datedChunks(chunksOf(report))) chunks.push(chunk);
+  return bytesSource(Buffer.concat(chunks));
+}
+
+async function rewriteLarge(report: ByteSource): Promise<ByteSource> {
   const text = new CompressedBytes();
   for await (const chunk of datedChunks(chunksOf(report))) await text.add(chunk);
   text.end();

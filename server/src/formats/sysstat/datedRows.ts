@@ -24,7 +24,11 @@ export class DatedRows {
   /** Whether a row had a Unix time, which is rewritten in UTC. */
   isUtc = false;
   #banner: Banner | undefined;
-  #columns: readonly string[] = [];
+  /** The heading of the current table, and what precedes each of its cells: ` %user=`. */
+  #table = '';
+  #labels: readonly string[] = [];
+  /** The last date and time that was written. Most rows repeat it. */
+  #written = { ms: NaN, text: '' };
   /** The time of the last line of each table, in ms since the banner's midnight. `sar -A` starts each table anew. */
   readonly #lastOfTable = new Map<string, number>();
   /** The time of the last restart. No table after it begins earlier. */
@@ -42,31 +46,41 @@ export class DatedRows {
     const cells = text.split(/\s+/);
     const isEvent = EVENT.test(text);
     const isHeading = !isEvent && !cells.some((cell) => NUMBER.test(cell));
-    if (isHeading) this.#columns = cells;
+    if (isHeading) this.#beginTable(cells);
     const ms = time ? this.#sinceMidnight(timeOfDay(time)) : undefined;
     if (isEvent && ms !== undefined) this.#start = ms;
-    if (isHeading || (!isEvent && this.#columns.length === 0)) return '';
+    if (isHeading || (!isEvent && this.#labels.length === 0)) return '';
     this.count++;
     this.isUtc ||= ms === undefined;
-    const stamp = ms === undefined ? isoText(Number(lead) * 1_000) : stampText(this.#banner, ms);
-    return `${stamp} ${isEvent ? cells.join(' ') : withNames(cells, this.#columns)}`;
+    const stamp = ms === undefined ? isoText(Number(lead) * 1_000) : this.#stampAt(ms, this.#banner);
+    return isEvent ? `${stamp} ${cells.join(' ')}` : stamp + withNames(cells, this.#labels);
   }
 
   #begin(banner: Banner): void {
     // The reports in one file have one locale.
     const known = banner.orders.filter((order) => this.#banner?.orders.includes(order));
     this.#banner = known.length > 0 ? { ...banner, orders: known } : banner;
-    this.#columns = [];
+    this.#beginTable([]);
+    this.#written = { ms: NaN, text: '' };
     this.#lastOfTable.clear();
     this.#start = 0;
   }
 
+  #beginTable(columns: readonly string[]): void {
+    this.#table = columns.join(' ');
+    this.#labels = columns.map((name) => ` ${name}=`);
+  }
+
+  #stampAt(ms: number, banner: Banner): string {
+    if (ms !== this.#written.ms) this.#written = { ms, text: stampText(banner, ms) };
+    return this.#written.text;
+  }
+
   #sinceMidnight(msOfDay: number): number {
-    const table = this.#columns.join(' ');
-    const last = this.#lastOfTable.get(table) ?? this.#start;
+    const last = this.#lastOfTable.get(this.#table) ?? this.#start;
     const onSameDay = Math.floor(last / DAY_MS) * DAY_MS + msOfDay;
     const ms = onSameDay < last - MIN_MIDNIGHT_STEP_MS ? onSameDay + DAY_MS : onSameDay;
-    this.#lastOfTable.set(table, ms);
+    this.#lastOfTable.set(this.#table, ms);
     return ms;
   }
 }
@@ -89,9 +103,8 @@ function stampText({ date, orders }: Banner, ms: number): string {
 }
 
 /** The last column may have spaces, as a command with its arguments does. */
-function withNames(cells: readonly string[], columns: readonly string[]): string {
-  return cells.map((cell, at) => (at < columns.length ? `${columns[at]}=${cell}` : cell)).join(' ');
-}
+const withNames = (cells: readonly string[], labels: readonly string[]): string =>
+  cells.reduce((text, cell, at) => text + (labels[at] ?? ' ') + cell, '');
 
 /** Rewrites a report as its bytes arrive. */
 export async function* datedChunks(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
@@ -101,7 +114,7 @@ export async function* datedChunks(chunks: AsyncIterable<Uint8Array>): AsyncGene
   for await (const chunk of chunks) {
     const lines = (unfinished + decoder.decode(chunk, { stream: true })).split('\n');
     unfinished = lines.pop() ?? '';
-    yield Buffer.from(lines.map((line) => `${rows.rewrite(line)}\n`).join(''));
+    yield Buffer.from(lines.reduce((text, line) => `${text}${rows.rewrite(line)}\n`, ''));
   }
   yield Buffer.from(rows.rewrite(unfinished));
 }

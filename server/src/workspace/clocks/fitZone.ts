@@ -1,7 +1,7 @@
 import type { TimeDoubt } from '../../log/clock.ts';
 import { lengthOf, overlapMs, type Span } from '../../log/instant.ts';
 import { formatOffset } from '../../log/zone.ts';
-import { DAY_MS, MINUTE_MS } from '../../protocol/units.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../protocol/units.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 
 /** A log this close to a server log belongs there: it may show why the server ended or started. */
@@ -13,6 +13,12 @@ const OFFSETS = [
 ].map((hours) => hours * 60);
 
 export const isNear = (a: Span, b: Span): boolean => overlapMs(a, b) >= -NEAR_SERVER_LOG_MS;
+
+/** Whether a log has a whole day or more, and ends in the hour around midnight, as yesterday's file does. */
+function endsWithDay(span: Span, minutes: number): boolean {
+  const sinceMidnightMs = (span.to + minutes * MINUTE_MS + HOUR_MS / 2) % DAY_MS;
+  return lengthOf(span) >= DAY_MS - HOUR_MS && sinceMidnightMs <= HOUR_MS;
+}
 
 /**
  * Tests whether a log overlaps no server log when read with the offset `minutes`, and finds the offsets with
@@ -43,7 +49,10 @@ export function findTimeDoubt(
       likely.includes(offset) &&
       Math.abs(span.to + (minutes - offset) * MINUTE_MS - lastEnd) <= NEAR_SERVER_LOG_MS,
   );
-  const fitting = [endingTogether, good].find(({ length }) => length > 0) ?? touching;
+  const best = [endingTogether, good].find(({ length }) => length > 0) ?? touching;
+  // The file of the day before always reaches the servers in some time zone.
+  const isOtherDay = endingTogether.length === 0 && endsWithDay(span, minutes);
+  const fitting = isOtherDay ? best.filter((offset) => likely.includes(offset)) : best;
   const isBefore = servers.map(({ from }) => span.to < from);
   const laterPosition = isBefore.some(Boolean) ? 'between' : 'after';
   return {
@@ -51,6 +60,7 @@ export function findTimeDoubt(
     fittingZones: fitting.map((offset) => zoneLabel(formatOffset(offset))),
     // A few lines fit some time zone by chance.
     isFitted:
+      !isOtherDay &&
       fitting.length === 1 &&
       fitting.every((offset) => likely.includes(offset) || overlapsHalf(offset, lengthOf)),
   };

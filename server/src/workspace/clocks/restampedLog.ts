@@ -27,6 +27,7 @@ function restampedDialect(dialect: Dialect, restamp: Restamp): Dialect {
   delete base.levelAt;
   delete base.hasUniformHeaders;
   delete base.isInOrder;
+  delete base.day;
   return {
     ...base,
     headerFinder: (firstLine = 0) =>

@@ -45,7 +45,7 @@ export function findCopies(files: Files): Promise<Copies> {
   const { logs, otherLogs, settings } = files.context.partOf?.parent ?? files;
   const candidates = [
     ...withinDecompressionLimit(logs, files.context.limits?.maxDecompressedBytes),
-    ...otherLogs,
+    ...withoutSingleReports(otherLogs),
   ]
     .filter(({ decoded, quoted, dialect }) => !decoded && !quoted && dialect.timeBase !== 'none')
     .sort((a, b) => a.size - b.size);
@@ -58,6 +58,13 @@ export function findCopies(files: Files): Promise<Copies> {
   const tooLarge = new Set(toExtract.slice(affordable.length));
   const comparable = candidates.filter((log) => !tooLarge.has(log));
   return decide(comparable.length > 1 ? comparable : [], settings);
+}
+
+/** Leaves out the daily reports that are the only one of their host and day, since reading them is costly. */
+function withoutSingleReports(logs: readonly LogFile[]): LogFile[] {
+  const keyOf = ({ dialect, stated }: LogFile): string => `${stated?.host} ${dialect.day?.from}`;
+  const byDay = listsBy(logs, keyOf);
+  return logs.filter((log) => !log.dialect.day || byDay.get(keyOf(log))?.length !== 1);
 }
 
 const decide = cachedByArguments(async (logs: readonly LogFile[], settings: Settings): Promise<Copies> => {
