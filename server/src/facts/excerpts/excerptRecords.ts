@@ -39,8 +39,9 @@ async function recordsOfBlock(
   fromLine = 0,
 ): Promise<Iterable<ExcerptRecord>> {
   const cachedBlock = await blockAt(log, block);
-  const { bytes, offset, firstLine } = cachedBlock.block;
-  const { lines } = sectionOf(bytes, offset, firstLine);
+  const { bytes, starts, headerLines } = cachedBlock.block;
+  const firstLine = cachedBlock.block.firstLine + (headerLines[0] ?? 0);
+  const { lines } = sectionOf(bytes.subarray(starts[0]), 0, firstLine);
   const records = cachedBlock
     .records()
     .filter(

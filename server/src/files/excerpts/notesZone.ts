@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import { cached } from '../../log/cached.ts';
 import type { ZoneSource } from '../../log/clock.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import type { LogFile } from '../logFile.ts';
@@ -7,7 +8,7 @@ import type { LogFile } from '../logFile.ts';
  * Returns the most common UTC offset among the log lines quoted in Markdown notes. It is marked as assumed,
  * because the lines without an offset may come from other hosts.
  */
-export function usualZoneOfNotes(excerpts: readonly LogFile[]): ZoneSource | undefined {
+export const usualZoneOfNotes = cached((excerpts: readonly LogFile[]): ZoneSource | undefined => {
   const linesIn = (logs: readonly LogFile[]): number =>
     logs.reduce((sum, { quoted }) => sum + (quoted?.size ?? 0), 0);
   const byOffset = listsBy(excerpts, ({ dialect }) => dialect.writtenOffset);
@@ -16,4 +17,4 @@ export function usualZoneOfNotes(excerpts: readonly LogFile[]): ZoneSource | und
   if (name === undefined) return undefined;
   const reason = t('assumed, because most UTC offsets in these notes are {0}', name);
   return { name, reason, assumed: true };
-}
+});

@@ -2,7 +2,7 @@ import { CR, LF } from '../../log/ascii.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { ByteSource } from '../source/byteSource.ts';
-import { byteOrderMark, MAX_LINE_BYTES } from '../text/lines.ts';
+import { byteOrderMark, countEmptyLines, MAX_LINE_BYTES } from '../text/lines.ts';
 import { REPLACEMENT_CHARACTER, sectionOf } from './block.ts';
 
 /** A batch of records ends at the first header line after this many bytes. */
@@ -22,13 +22,18 @@ export async function* eachRecord(
   firstLine = 0,
   batchBytes = BATCH_BYTES,
 ): AsyncGenerator<LogRecord[]> {
-  const batch = new Batch(dialect, firstLine, batchBytes);
+  let batch: Batch | undefined;
+  let emptyLines = 0;
   for await (const chunk of chunks) {
     signal?.throwIfAborted();
-    batch.add(chunk);
+    const skipped = batch ? 0 : countEmptyLines(chunk);
+    emptyLines += skipped;
+    if (skipped === chunk.length) continue;
+    batch ??= new Batch(dialect, { line: firstLine + emptyLines, offset: emptyLines }, batchBytes);
+    batch.add(chunk.subarray(skipped));
     for (let records = batch.takeFull(); records; records = batch.takeFull()) yield records;
   }
-  yield batch.takeRest();
+  yield batch?.takeRest() ?? [];
 }
 
 /** Small enough that the garbage collector frees chunks soon. */
@@ -56,7 +61,7 @@ class Batch {
   /** The first `#filled` of these bytes are the batch. `#endOffset` is the file offset of their end. */
   #bytes: Uint8Array;
   #filled = 0;
-  #endOffset = 0;
+  #endOffset: number;
   #line: number;
   /** For each line that the finder has seen: its start in the batch, its file offset, and its timestamp. */
   #starts: number[] = [];
@@ -66,20 +71,26 @@ class Batch {
   #scanned = 0;
   #searched = 0;
   /** Where the next line begins in the file. */
-  #nextLineOffset = 0;
+  #nextLineOffset: number;
   /** The first line whose records were not returned yet, and the first line of the next batch, if known. */
   #batchStart = 0;
   #nextBatchStart: number | undefined;
   /** The timestamp of the last record seen. */
   #lastStamp = NaN;
 
-  constructor(dialect: Dialect, firstLine: number, batchBytes: number) {
+  constructor(
+    dialect: Dialect,
+    start: { readonly line: number; readonly offset: number },
+    batchBytes: number,
+  ) {
     this.#dialect = dialect;
     this.#batchBytes = batchBytes;
     this.#contextLines = dialect.linesAround ?? 0;
     this.#bytes = new Uint8Array(4 * batchBytes);
-    this.#line = firstLine;
-    this.#finder = dialect.headerFinder(firstLine);
+    this.#line = start.line;
+    this.#endOffset = start.offset;
+    this.#nextLineOffset = start.offset;
+    this.#finder = dialect.headerFinder(start.line);
     this.#memory = dialect.memory?.();
   }
 

@@ -132,6 +132,13 @@ export function linesWith(
   return [...starts].sort((a, b) => a - b).map((start) => ({ start, end: lineEnd(text, start) }));
 }
 
+/** Counts the empty lines at the start of a text. An excerpt has one for each line above it in its notes. */
+export function countEmptyLines(text: Uint8Array): number {
+  let count = 0;
+  while (count < text.length && text[count] === LF) count++;
+  return count;
+}
+
 /** Where the line that begins at `start` ends, without its line end. */
 export function lineEnd(text: Uint8Array, start: number): number {
   const lineFeed = text.indexOf(LF, start);
