@@ -1,10 +1,16 @@
 // Recognises a short file by the lines that it had before a page, a mail or a terminal changed them.
-import { HEAD_BYTES, headOf, isRotatedByLogger, looksWrapped } from '../../formats/detect.ts';
+import {
+  HEAD_BYTES,
+  headOf,
+  isConfiguration,
+  isRotatedByLogger,
+  looksWrapped,
+} from '../../formats/detect.ts';
 import { inPlace } from '../../formats/notes/pastedLine.ts';
 import { restoredDialect } from '../../formats/notes/restoredDialect.ts';
 import { restoredLog } from '../../formats/notes/restorePaste.ts';
 import { textSource } from '../../reading/source/byteSource.ts';
-import { hasLogName } from '../excerpts/notesLog.ts';
+import { hasLogName, isOnlyThreadDump } from '../excerpts/notesLog.ts';
 import type { LogFile } from '../logFile.ts';
 import { withParts } from '../withParts.ts';
 import { asCsv, type Candidate, type Recogniser } from './candidate.ts';
@@ -15,6 +21,7 @@ export const restoredPaste: Recogniser = async (file) => {
   if (source.size >= HEAD_BYTES || headBytes.includes(0) || isRotatedByLogger(name)) return undefined;
   const head = headOf(name, headBytes, true);
   const document = head.lines;
+  if (isConfiguration(head) || isOnlyThreadDump(document)) return undefined;
   const lines = restoredLog(document, { keepsRemarks: hasLogName(name) });
   if (!lines || asCsv(file)) return undefined;
   const restored = withText(file, inPlace(lines));

@@ -45,15 +45,24 @@ export function restoredLog(
   return lines.length < all.length || lines.some(isChanged) ? lines : undefined;
 }
 
-/** A record or a line of a stack trace, as a logger begins it. */
-const LOGGED_START =
-  /^(?:\[?\d{4}-|\t(?:at \S|\.)|(?:Caused by: )?[\w.$]{1,200}(?:Exception|Error)(?:$|: \S))/;
+/** Matches how programs begin their lines. */
+const LOGGED_STARTS = [
+  // A record, or a line of a stack trace
+  /^(?:\[?\d{4}-|\t(?:at \S|\.)|(?:Caused by: )?[\w.$]{1,200}(?:Exception|Error)(?:$|: \S))/,
+  // ZooKeeper's own messages of several lines, and the output of mntr
+  /^(?:No GCs detected|GC pool '|server\.\d+=|zk_\S{1,200}\t)/,
+  // A syslog
+  /^[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d /,
+  // A GC log
+  /^(?:\[?\d+[.,]\d{3}(?:: \[|s\])|(?:Java HotSpot\(TM\)|OpenJDK) 64-Bit Server VM \(|Memory: \d+k page|CommandLine flags: -)/,
+];
+
+const isLoggedLine = (text: string): boolean =>
+  LOGGED_STARTS.some((start) => start.test(text)) && !/[^\t -~]|&[#\w]{2,5};/.test(text);
 
 /** A quick test that nearly all logs pass. A folder may have thousands. */
 const isAsLogged = (document: readonly string[]): boolean =>
-  document.every((text, at) =>
-    text === '' ? at === document.length - 1 : LOGGED_START.test(text) && !/[^\t -~]|&[#\w]{2,5};/.test(text),
-  );
+  document.every((text, at) => (text === '' ? at === document.length - 1 : isLoggedLine(text)));
 
 /** Quotation marks or Markdown before a log line. After a fence, the line would be read as the name of a language. */
 const OPENING_MARK = /^(?:\*\*|```(?=.{0,40}\d\d:\d\d:\d\d)|`(?!`)|"(?![^"]*"[,;\t]))/;
