@@ -5,8 +5,8 @@ export { type Entry, orderOf } from './layouts/disorder.ts';
 export {
   type ExportedLine,
   exportedLines,
-  type ExportedMessage,
   messageOfFields,
+  StoredMessage,
 } from './layouts/exportedMessages.ts';
 export {
   cutText,
@@ -19,10 +19,11 @@ export { beginsAsJson, fieldsInJson, isJsonExport, isJsonWithLogLines } from './
 export {
   isOutOfOrder,
   lineDecoder,
-  type LineEntry,
   linesInOrder,
   mayBeOutOfOrder,
   sampleBytesFor,
   sampleDecoder,
   storageOf,
+  StoredLine,
 } from './layouts/lineEntries.ts';
+export { TextStore } from './layouts/storedEntries.ts';

@@ -1,4 +1,5 @@
-import { type Origins, originsOf } from '../files/archives/exports.ts';
+import { cachedOrigins } from '../files/archives/cachedExport.ts';
+import type { Origins } from '../files/archives/exports.ts';
 import { toLineOfLog } from '../files/excerpts/documentLines.ts';
 import { findOriginal } from '../files/excerpts/findOriginal.ts';
 import { isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
@@ -55,26 +56,36 @@ export async function resolveExportLine(
   const found = file.convertedUri === undefined ? undefined : snapshot.findAny(file.convertedUri);
   const converted = found && orGenericLog(found);
   if (!converted || !isLog(converted) || !file.read) return undefined;
-  const origins = knownOrigins.get(file) ?? (await file.read((source) => originsOf(source, control)));
+  const origins =
+    knownOrigins.get(file) ??
+    (await cachedOrigins({ ...file, read: file.read.bind(file) }, snapshot.context.reader, control));
   knownOrigins.set(file, origins);
   const times =
-    character === undefined ? origins.filter((origin) => origin.line === line).map(({ time }) => time) : [];
-  if (origins.length === 0 || times.some((time) => Math.abs(time - (times[0] ?? time)) > MAX_BATCH_MS))
+    character === undefined ? origins.times.filter((_, index) => origins.lines[index] === line) : [];
+  if (origins.lines.length === 0 || times.some((time) => Math.abs(time - (times[0] ?? time)) > MAX_BATCH_MS))
     return undefined;
   return resolveLine(snapshot, converted, indexAt(origins, { line, column: character ?? 0 }), control);
 }
 
-type Place = Pick<Origins[number], 'line' | 'column'>;
+interface Place {
+  readonly line: number;
+  readonly column: number;
+}
 
 const byPlace = (a: Place, b: Place): number => a.line - b.line || a.column - b.column;
 
 /** Finds the last message that begins at or before a place, or else the first one on its line or in the file. */
-function indexAt(origins: Origins, place: Place): number {
-  const sorted = origins.toSorted(byPlace);
-  const before = sorted.findLast((origin) => byPlace(origin, place) <= 0);
-  const onLine = before?.line === place.line ? before : sorted.find(({ line }) => line === place.line);
-  const start = onLine ?? before ?? sorted[0];
-  return origins.findIndex((origin) => start && byPlace(origin, start) === 0);
+function indexAt({ lines, columns }: Origins, place: Place): number {
+  let before: (Place & { readonly index: number }) | undefined;
+  let after: typeof before;
+  for (const [index, line] of lines.entries()) {
+    const origin = { index, line, column: columns[index] ?? 0 };
+    if (byPlace(origin, place) > 0) {
+      if (!after || byPlace(origin, after) < 0) after = origin;
+    } else if (!before || byPlace(origin, before) > 0) before = origin;
+  }
+  const onLine = [before, after].find((origin) => origin?.line === place.line);
+  return (onLine ?? before ?? after)?.index ?? 0;
 }
 
 /** Finding the origins reads the whole file. */

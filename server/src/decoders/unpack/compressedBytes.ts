@@ -7,6 +7,13 @@ const PIECE_BYTES = 256 << 10;
 /** How many recently read pieces stay inflated. Most reads continue where the last one ended. */
 const MAX_INFLATED = 4;
 
+export interface CompressedPieces {
+  readonly size: number;
+  readonly deflated: readonly Uint8Array[];
+  /** The bytes after the last full piece, as they are. */
+  readonly last: Uint8Array | undefined;
+}
+
 /**
  * Keeps bytes in memory, deflated piece by piece, with random access. They take a third to a fifth of their
  * size. Deflating runs on another thread.
@@ -17,6 +24,20 @@ export class CompressedBytes implements ByteSource {
   readonly #deflated: Uint8Array[] = [];
   readonly #inflated = new Map<number, Uint8Array>();
   #last: Uint8Array | undefined = new Uint8Array(PIECE_BYTES);
+
+  /** Restores the bytes of {@link toPieces}. */
+  static fromPieces({ size, deflated, last }: CompressedPieces): CompressedBytes {
+    const bytes = new CompressedBytes();
+    bytes.#size = size;
+    bytes.#last = last;
+    for (const piece of deflated) bytes.#addPiece(piece);
+    return bytes;
+  }
+
+  /** Returns the bytes as plain data. Call it after {@link end}. */
+  toPieces(): CompressedPieces {
+    return { size: this.#size, deflated: this.#deflated, last: this.#last };
+  }
 
   /** Bytes added so far. */
   get size(): number {
@@ -41,12 +62,13 @@ export class CompressedBytes implements ByteSource {
       this.#last.set(part, start);
       this.#size += part.length;
       at += part.length;
-      if (start + part.length === PIECE_BYTES) {
-        const piece = await deflate(this.#last, { level: 1 });
-        this.#deflatedBytes += piece.length;
-        this.#deflated.push(piece);
-      }
+      if (start + part.length === PIECE_BYTES) this.#addPiece(await deflate(this.#last, { level: 1 }));
     }
+  }
+
+  #addPiece(piece: Uint8Array): void {
+    this.#deflatedBytes += piece.length;
+    this.#deflated.push(piece);
   }
 
   /** Frees the unused end of the last piece. Call it after the last {@link add}. */

@@ -10,16 +10,17 @@ import {
   orderOf,
   type ExportedLine,
   exportedLines,
-  type ExportedMessage,
   fieldsInJson,
   HEAD_BYTES,
   headOf,
   lineDecoder,
-  type LineEntry,
   linesInOrder,
   messageOfFields,
   missingHostText,
   storageOf,
+  StoredLine,
+  StoredMessage,
+  TextStore,
   unknownJsonText,
 } from '../../formats/exports.ts';
 import { LF } from '../../log/ascii.ts';
@@ -96,13 +97,14 @@ export const convertLines: Converter = async (bytes, control = {}) => {
   const head = fileHeadOf(bytes);
   const decode = lineDecoder(head);
   const yielder = new Yielder(control);
-  const all: LineEntry[] = [];
+  const store = new TextStore(bytes.length);
+  const all: StoredLine[] = [];
   const starts = [0];
   for (let start = 0; start < bytes.length;) {
     if (all.length === MAX_LINES) throw new LimitReached(t('the file has more than {0} lines', MAX_LINES));
     const lineFeed = bytes.indexOf(LF, start);
     const end = lineFeed < 0 ? bytes.length : lineFeed;
-    all.push(decode(bytes.toString('utf8', start, end).trimEnd(), all.length));
+    all.push(new StoredLine(decode(bytes.toString('utf8', start, end).trimEnd(), all.length), store));
     starts.push((start = end + 1));
     if (all.length % LINES_PER_YIELD === 0) await yielder.yieldIfDue();
   }
@@ -122,11 +124,7 @@ export const convertLines: Converter = async (bytes, control = {}) => {
 export const LINES_PER_YIELD = 200;
 
 /** Writes messages with the prefix of their source. `fieldNames` are those of the first. */
-function logOf(
-  all: readonly ExportedMessage[],
-  fieldNames: readonly string[],
-  problem?: string,
-): ConvertedLog {
+function logOf(all: readonly StoredMessage[], fieldNames: readonly string[], problem?: string): ConvertedLog {
   const messages = all.slice(0, MAX_ENTRIES);
   const { lines, hasStrayTraces, lacksHosts } = exportedLines(messages);
   const problems = [
@@ -137,27 +135,32 @@ function logOf(
 }
 
 /** Reads one JSON document, or several in a row. */
-export const convertJson: Converter = async (bytes, control = {}) => {
+export const convertJson: Converter = async (bytes, control = {}) =>
+  logOf(...(await messagesInJson(bytes, control)));
+
+/** A separate function, so that the places of the entries are freed before the messages are ordered. */
+async function messagesInJson(bytes: Buffer, control: TaskControl): Promise<Parameters<typeof logOf>> {
   const { entries, problem } = await jsonEntries(bytes, (name) => isNameOf('message', name), control);
   const yielder = new Yielder(control);
   const positionOf = positionFinder(bytes);
-  const messages: ExportedMessage[] = [];
+  const store = new TextStore(bytes.length);
+  const messages: StoredMessage[] = [];
   const textOf = ({ start, end }: JsonRange): string => bytes.toString('utf8', start, end);
   let fieldNames: string[] | undefined;
   for (const entry of entries) {
     const fields = fieldsInJson(textOf(entry), entry.labels?.map(textOf));
     fieldNames ??= fields.map(({ name }) => name);
     const message = messageOfFields(fields);
-    if (message) messages.push({ ...message, ...positionOf(entry.start) });
+    if (message) messages.push(new StoredMessage(message, store, positionOf(entry.start)));
     await yielder.yieldIfDue();
   }
   const isPartial = messages.length < entries.length || messages.length === 0;
-  return logOf(
+  return [
     messages,
     fieldNames ?? [],
     problem ?? (isPartial ? unknownJsonText(fileHeadOf(bytes)) : undefined),
-  );
-};
+  ];
+}
 
 /** Creates a function that converts ascending byte offsets to lines and columns. */
 function positionFinder(bytes: Buffer): (offset: number) => { line: number; column: number } {
@@ -181,21 +184,21 @@ function positionFinder(bytes: Buffer): (offset: number) => { line: number; colu
 export const convertCsv: Converter = async (bytes, control = {}) => {
   const table = csvTableIn(fileHeadOf(bytes));
   if (!table) return logOf([], []);
-  const rows = new CsvMessages(table);
+  const rows = new CsvMessages(table, new TextStore(bytes.length));
   const yielder = new Yielder(control);
   const endOfLine = (from: number): number => bytes.indexOf(LF, from) + 1 || bytes.length;
   let start = 0;
   for (let line = 0; line <= table.headerLine; line++) start = endOfLine(start);
   // A chunk that ends inside a cell is retried at twice its size.
-  for (let size = CHUNK_SIZE; start < bytes.length && rows.messages.length <= MAX_ENTRIES;) {
+  for (let size = CHUNK_SIZE; start < bytes.length && rows.count <= MAX_ENTRIES;) {
     const end = endOfLine(start + size);
     const isLast = end === bytes.length;
     if (rows.add(bytes.toString('utf8', start, end), isLast)) [start, size] = [end, CHUNK_SIZE];
-    else if (isLast) return logOf(rows.messages, table.header, t('the CSV ends inside a quoted cell'));
+    else if (isLast) return logOf(rows.finish(), table.header, t('the CSV ends inside a quoted cell'));
     else size *= 2;
     await yielder.yieldIfDue();
   }
-  return logOf(rows.messages, table.header, skippedText(rows.skipped));
+  return logOf(rows.finish(), table.header, skippedText(rows.skipped));
 };
 
 function skippedText(lines: readonly number[]): string | undefined {

@@ -151,13 +151,23 @@ function exportIn(
 }
 
 /** Where each line of an export's log is in the export, and when it was collected. */
-export type Origins = readonly { readonly line: number; readonly column: number; readonly time: number }[];
+export interface Origins {
+  readonly lines: number[];
+  readonly columns: number[];
+  readonly times: number[];
+}
 
 /** Rejects like {@link wholeExport}. */
 export async function originsOf(source: ByteSource, control?: TaskControl): Promise<Origins> {
   const { convert } = (await exportKindOf(source)) ?? LINES;
   const { lines } = await convert(await wholeExport(source), control);
-  return Array.from(lines, ({ line, column = 0, time }) => ({ line, column, time }));
+  const origins: Origins = { lines: [], columns: [], times: [] };
+  for (const { line, column = 0, time } of lines) {
+    origins.lines.push(line);
+    origins.columns.push(column);
+    origins.times.push(time);
+  }
+  return origins;
 }
 
 /**

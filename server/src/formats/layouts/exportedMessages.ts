@@ -1,11 +1,13 @@
+import { cachedByText } from '../../log/cached.ts';
 import { fieldsIn } from '../../log/fieldNames.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { sourceOfProgram, splitSource } from './collector.ts';
 import { firstDateIn, firstTimeIn } from './dates.ts';
-import { type Entry, runsBackwards } from './disorder.ts';
+import { bySource, type Entry, runsBackwards } from './disorder.ts';
 import { areLogLines, lineOfFields } from './json.ts';
 import { type JsonValue, jsonValuesIn } from './jsonLine.ts';
-import { alternatesServers, mixesServers, ServerAttribution } from './mixedServers.ts';
+import { alternate, mixesServers, myidOn, ServerAttribution } from './mixedServers.ts';
+import { StoredEntry, type TextStore } from './storedEntries.ts';
 import { inWrittenOrder } from './writtenOrder.ts';
 
 // Converts exports from log collectors, such as Kibana or Grafana, to log lines. In any format, an export is
@@ -17,6 +19,34 @@ export interface ExportedMessage extends Entry {
   readonly timestamp: string;
   /** Its message field, if `text` was assembled from several fields. That text begins with the timestamp. */
   readonly bare?: string;
+}
+
+/** A message of an export that is being converted. */
+export class StoredMessage extends StoredEntry {
+  #timestampOffset: number | undefined;
+  readonly #bareOffset: number | undefined;
+
+  constructor(message: ExportedMessage, store: TextStore, place: Pick<Entry, 'line' | 'column'>) {
+    super(message, store, place);
+    this.#timestampOffset = store.add(message.timestamp);
+    this.#bareOffset = message.bare === undefined ? undefined : store.add(message.bare);
+  }
+
+  /** See {@link ExportedMessage.timestamp}. */
+  get timestamp(): string {
+    return this.#timestampOffset === undefined ? '' : this.store.at(this.#timestampOffset);
+  }
+
+  /** See {@link ExportedMessage.bare}. */
+  get bare(): string | undefined {
+    return this.#bareOffset === undefined ? undefined : this.store.at(this.#bareOffset);
+  }
+
+  /** Keeps the assembled text, which has the timestamp, or else the message field as the text. */
+  chooseForm(isAssembled: boolean): void {
+    if (isAssembled) this.#timestampOffset = undefined;
+    else this.textOffset = this.#bareOffset ?? this.textOffset;
+  }
 }
 
 /** Reads the message in the fields of one record; undefined if it has none. */
@@ -87,23 +117,28 @@ export interface ExportedLine extends Pick<Entry, 'time' | 'line' | 'column'> {
 
 /**
  * Converts exported messages to log lines, oldest first, each prefixed with its source and collection time.
- * `lacksHosts` says that the lines of several servers could not be told apart.
+ * `lacksHosts` says that the lines of several servers could not be told apart. The messages are changed in place,
+ * since copies would double the memory.
  */
-export function exportedLines(messages: readonly ExportedMessage[]): {
+export function exportedLines(messages: readonly StoredMessage[]): {
   lines: Iterable<ExportedLine>;
   hasStrayTraces: boolean;
   lacksHosts: boolean;
 } {
-  const named = inOneFormPerSource(withShortSources(messages));
-  const { entries, hasStrayTraces } = inWrittenOrder(runsBackwards(named) ? named.toReversed() : named, true);
-  const separated = withServersAsSources(entries);
-  const unnamed = separated.filter(({ source }) => source !== undefined && splitSource(source).host === '');
-  const lacksHosts = alternatesServers(unnamed.map(({ text }) => text));
-  return { lines: linesOf(separated), hasStrayTraces, lacksHosts };
+  shortenSources(messages);
+  chooseOneFormPerSource(messages);
+  const oriented = runsBackwards(messages) ? messages.toReversed() : messages;
+  const { entries, hasStrayTraces } = inWrittenOrder(oriented, true);
+  const sources = sourcesByServer(entries);
+  const myidsWithoutHost = entries.flatMap((message, index) => {
+    const source = sources[index];
+    return source !== undefined && splitSource(source).host === '' ? (myidOn(message.text) ?? []) : [];
+  });
+  return { lines: linesOf(entries, sources), hasStrayTraces, lacksHosts: alternate(myidsWithoutHost) };
 }
 
 /** Names a source by its host alone, if that has no other program. */
-function withShortSources(messages: readonly ExportedMessage[]): readonly ExportedMessage[] {
+function shortenSources(messages: readonly StoredMessage[]): void {
   const sources = [...new Set(messages.map(({ source }) => source))];
   const byHost = listsBy(sources, (source) => splitSource(source).host);
   const names = new Map(
@@ -113,30 +148,26 @@ function withShortSources(messages: readonly ExportedMessage[]): readonly Export
       return [source, only(byHost.get(host)) === undefined ? sourceOfProgram(name, program) : name];
     }),
   );
-  return messages.map((message) => {
-    const source = names.get(message.source) ?? '';
-    return source === message.source ? message : { ...message, source };
-  });
+  for (const message of messages) message.source = names.get(message.source) ?? '';
 }
 
 /** Decides once for each source whether its messages are log lines, or only a part of each. */
-function inOneFormPerSource(messages: readonly ExportedMessage[]): readonly ExportedMessage[] {
-  const assembled = new Set<string>();
-  for (const [source, own] of listsBy(messages, (message) => message.source)) {
+function chooseOneFormPerSource(messages: readonly StoredMessage[]): void {
+  for (const own of bySource(messages)) {
     const sample = own.slice(0, MAX_SAMPLED);
     const hasParts = sample.some(({ bare }) => bare !== undefined);
-    if (hasParts && !areLogLines(sample.map(({ text, bare = text }) => ({ text: bare }))))
-      assembled.add(source);
+    const isAssembled = hasParts && !areLogLines(sample.map(({ text, bare = text }) => ({ text: bare })));
+    for (const message of own) message.chooseForm(isAssembled);
   }
-  return messages.map((message) => {
-    if (assembled.has(message.source)) return { ...message, timestamp: '' };
-    return message.bare === undefined ? message : { ...message, text: message.bare };
-  });
 }
 
-function* linesOf(ordered: readonly SeparatedMessage[]): Generator<ExportedLine> {
-  const hasSources = ordered.some(({ source }) => source !== ordered[0]?.source);
-  for (const { text, source, timestamp, time, line, column } of ordered) {
+/** The source of each message. Undefined if its own mixes several servers, and it does not identify one. */
+type Sources = readonly (string | undefined)[];
+
+function* linesOf(ordered: readonly StoredMessage[], sources: Sources): Generator<ExportedLine> {
+  const hasSources = sources.some((source) => source !== sources[0]);
+  for (const [at, { text, timestamp, time, line, column }] of ordered.entries()) {
+    const source = sources[at];
     const knownPrefix = hasSources ? `${source || '_'} | ` : '';
     const sourcePrefix = source === undefined ? UNKNOWN_SERVER : knownPrefix;
     const prefix = sourcePrefix + (timestamp && `${timestamp} `);
@@ -147,28 +178,23 @@ function* linesOf(ordered: readonly SeparatedMessage[]): Generator<ExportedLine>
   }
 }
 
-/** The source is undefined if it mixes several servers and the message does not identify one. */
-type SeparatedMessage = Omit<ExportedMessage, 'source'> & { readonly source: string | undefined };
-
 /** How many messages of a source are sampled to decide its form, and whether it mixes servers. */
 const MAX_SAMPLED = 2_000;
 
-/** Separates the messages of each source that mixes several servers. */
-function withServersAsSources(messages: readonly ExportedMessage[]): readonly SeparatedMessage[] {
-  const separated = new Map<ExportedMessage, SeparatedMessage>();
-  const sources = listsBy(messages, ({ source }) => source);
-  for (const [source, sourceMessages] of sources) {
-    if (!mixesServers(sourceMessages.slice(0, MAX_SAMPLED).map(({ text }) => text))) continue;
+/** Gives the messages of each source that mixes several servers a source for each server. */
+function sourcesByServer(messages: readonly StoredMessage[]): Sources {
+  const separated = new Map<string, Iterator<string | undefined, undefined>>();
+  const all = listsBy(messages, ({ source }) => source);
+  for (const [source, own] of all) {
+    if (!mixesServers(own.slice(0, MAX_SAMPLED).map(({ text }) => text))) continue;
     const servers = new ServerAttribution();
-    for (const { text } of sourceMessages) servers.add(text);
+    for (const { text } of own) servers.add(text);
     const { host, program } = splitSource(source);
-    const prefix = host !== '' && sources.size > 1 ? `${host}-` : '';
-    for (const [index, message] of sourceMessages.entries()) {
-      const server = servers.names[index];
-      separated.set(message, { ...message, source: server && sourceOfProgram(prefix + server, program) });
-    }
+    const prefix = host !== '' && all.size > 1 ? `${host}-` : '';
+    const sourceOf = cachedByText((server) => sourceOfProgram(prefix + server, program));
+    separated.set(source, servers.names.map((server) => server && sourceOf(server)).values());
   }
-  return separated.size === 0 ? messages : messages.map((message) => separated.get(message) ?? message);
+  return messages.map(({ source }) => (separated.has(source) ? separated.get(source)?.next().value : source));
 }
 
 /** Precedes a line whose server is unknown, so that it is not attributed to any server. */

@@ -20,6 +20,7 @@ import { messageOfFields, nanosIn } from './exportedMessages.ts';
 import { jsonValuesIn } from './jsonLine.ts';
 import { learnCollector } from './learnCollector.ts';
 import { FRAME, LEVEL, STACK_TRACE } from './loggerTextStart.ts';
+import { StoredEntry, type TextStore } from './storedEntries.ts';
 import { outerWrapperOf, wrapperOf } from './wrappers.ts';
 import { inWrittenOrder, type Ordered } from './writtenOrder.ts';
 
@@ -30,6 +31,18 @@ export interface LineEntry extends Entry {
   readonly kind: LineKind;
   /** Whether its time is a true one that a collector gave it. */
   readonly isCollected: boolean;
+}
+
+/** A line of a file that is being converted. */
+export class StoredLine extends StoredEntry implements LineEntry {
+  readonly kind: LineKind;
+  readonly isCollected: boolean;
+
+  constructor(entry: LineEntry, store: TextStore) {
+    super(entry, store);
+    this.kind = entry.kind;
+    this.isCollected = entry.isCollected;
+  }
 }
 
 /** The start of a record from the index of a search engine, which keeps no order. */

@@ -34,7 +34,8 @@ export function mixesServers(lines: readonly string[]): boolean {
   return presentIds.length >= Math.max(MIN_LINES, MIN_SHARE * ids.length) && alternate(presentIds);
 }
 
-const alternate = (ids: readonly string[]): boolean =>
+/** Whether some myids, in the order of their lines, switch back and forth. */
+export const alternate = (ids: readonly string[]): boolean =>
   ids.filter((id, at) => id !== ids[at - 1]).length > new Set(ids).size + MAX_RETURNS;
 
 /** Whether lines of several servers alternate, however few identify their server. */
