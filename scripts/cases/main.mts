@@ -5,7 +5,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build, buildCommit } from './builds.ts';
 import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
-import { judgeTimeline } from './checks/timeline.ts';
+import { judgeViews } from './checks/views.ts';
 import { compare } from './compare.ts';
 import { hold } from './hold/hold.ts';
 import { inputsOf } from './hold/inputs.ts';
@@ -44,7 +44,7 @@ async function judgeAll(cases: readonly Case[], dist: string, rewords = false): 
   const editors = new LanguageServers(dist);
   await visitCases(cases, dist, async (each, product) => {
     const failures = await judge(each.truth, product);
-    results.set(each.name, [...failures, ...(await judgeTimeline(product, editors))]);
+    results.set(each.name, [...failures, ...(await judgeViews(product, editors))]);
     if (rewords) plain.set(each, await answersOf(each.truth, product));
   }).finally(() => editors.close());
   const changed = rewords ? await compareReworded(plain, dist) : 0;

@@ -65,6 +65,22 @@ export class Product {
     return output;
   }
 
+  /** Whether `incidents` reads what an editor on the case's folder reads, and in the same way. */
+  get readsWholeFolder(): boolean {
+    const { options = [], readerZone = 'UTC' } = this.#invocation;
+    return this.input === '.' && options.length === 0 && readerZone === 'UTC';
+  }
+
+  /** Returns the JSON answers so far to the commands that begin with `start`, and have one more argument. */
+  answersSoFar<Answer>(start: readonly string[]): Answer[] {
+    return [...this.#outputs].flatMap(([key, { stdout }]) => {
+      const [args] = JSON.parse(key) as [string[]];
+      const isWanted =
+        start.every((arg, index) => args[index] === arg) && args[start.length + 1] === '--json';
+      return isWanted && args.length === start.length + 2 && stdout ? (JSON.parse(stdout) as Answer) : [];
+    });
+  }
+
   /** Returns the commands that were asked for since the last call. */
   takeRuns(): Run[] {
     return this.#runs.splice(0);

@@ -13,6 +13,7 @@ import { pageBar } from '../../client/src/views/page/document.ts';
 import { subjectOf } from '../../client/src/views/page/subjects.ts';
 import { describedBy, withHeadline } from '../../server/src/incidents/statements.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../server/src/protocol/incidents.ts';
+import type { IncidentsWithUnassigned } from '../../server/src/protocol/unassignedLogs.ts';
 import { type PageTarget, pageTargetOf } from '../../server/src/protocol/page.ts';
 import { countedTitle, titleFrom } from '../../server/src/protocol/title.ts';
 import { inChinese } from '../support/inChinese.ts';
@@ -78,7 +79,7 @@ const answer: IncidentsAnswer = {
 };
 
 /** Returns all rows under a row, indented. */
-function rowsOf(incidentsAnswer: IncidentsAnswer, branch?: IncidentBranch, indent = ''): string[] {
+function rowsOf(incidentsAnswer: IncidentsWithUnassigned, branch?: IncidentBranch, indent = ''): string[] {
   return children(branch, incidentsAnswer).flatMap((row) => [
     `${indent}${labelOf(row)}`,
     ...rowsOf(incidentsAnswer, row, `${indent}  `),
@@ -185,7 +186,7 @@ describe('the rows of the Incidents view', () => {
     );
   });
 
-  it('list incidents and problems in time order, each at the occurrence that it describes', () => {
+  it('list incidents and problems with the worst first, each at the occurrence that it describes', () => {
     const problem = (title: string, more: Partial<Problem>): Problem =>
       ({ title, from: at('14:01:00'), ...more }) as Problem;
     const problems = [
@@ -193,11 +194,11 @@ describe('the rows of the Incidents view', () => {
       problem('Client GC', { occurrenceFrom: at('14:30:00') }),
       problem('Quota exceeded', {}),
     ];
-    assert.deepEqual(rowsOf({ ...answer, problems }).slice(1, 5), [
-      'Quota exceeded | 14:01:00',
-      'server 8 · Full GC 12.9 s | 14:17:38',
+    assert.deepEqual(rowsOf({ ...answer, problems, ranking: [2, 0, 1, 3] }).slice(1, 5), [
       'Client GC | 14:30:00',
+      'server 8 · Full GC 12.9 s | 14:17:38',
       'Pasted',
+      'Quota exceeded | 14:01:00',
     ]);
   });
 

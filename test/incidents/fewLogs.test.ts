@@ -45,8 +45,8 @@ describe('the analysis of a single log', () => {
     assert.equal(
       await incidentsFrom(join(SAMPLE, 'zk-9-node-143', 'zookeeper.log')),
       `
-14:17:38 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown.
-14:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown.
+14:17:38 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown. The log of server 8 is missing.
+14:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown. The log of server 8 is missing.
 No log found for servers 2, 3, 7 and 8. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );
@@ -63,7 +63,7 @@ No log found for servers 2, 3, 7 and 8. Outages there are inferred from the othe
       await incidentsFrom(new LogFolder({ ...paused, ...leader }).path, '+08:00'),
       `
 06:17:38 Server 8 paused for 12.9 s (Full GC). Server 8 rejoined as soon as it resumed. ZooKeeper kept its quorum.
-06:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown.
+06:42:07 Server 8 stopped responding to server 9, which timed out after 10 s. Server 8 rejoined after about 13 s. ZooKeeper kept its quorum. Cause unknown. The log of server 8 is missing.
 No log found for servers 2, 3, 7 and 8. Outages there are inferred from the other logs, which rarely show the cause.
 `,
     );

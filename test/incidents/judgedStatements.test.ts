@@ -219,7 +219,10 @@ describe('a rejoin', () => {
       incidents.map(({ from, to }) => [from, to].map((at) => new Date(at).toISOString().slice(11, 19))),
       [['10:01:05', '10:01:40']],
     );
-    assert.match(notes.join(' '), /The clock of server 1 stepped shortly before its log ends/);
+    assert.match(
+      notes.join(' '),
+      /The clock of server 1 stepped back by at least 35 s shortly before its log ends/,
+    );
   });
 
   it('is not denied if only the log of the leader shows it', async () => {

@@ -14,6 +14,7 @@ const FAULT = { from: 30_000, to: 50_000 };
 const zk1 = { node: 'zk1', myid: 1 };
 const zk2 = { node: 'zk2', myid: 2 };
 const zk3 = { node: 'zk3', myid: 3 };
+const zk4 = { node: 'zk4', myid: 4 };
 
 const command = (line: number, at: number, text: string, role = 'decoy'): object => ({
   host: 'zk1',
@@ -139,6 +140,18 @@ const afterKill = (until: number): object => ({
     ],
   },
 });
+/** The same fault, but as one that cuts every link of some servers. */
+const cuttingOff = (...servers: string[]): object => ({
+  ...TRUTH,
+  faults: [{ ...TRUTH.faults[0], name: 'uplink', servers }],
+  disturbances: [
+    ...TRUTH.disturbances,
+    ...servers.map((sender) => ({ sender, receiver: 'zk2', effect: 'lost', ...FAULT })),
+    { sender: 'zk3', receiver: 'zk4', effect: 'lost', ...FAULT },
+  ],
+});
+const onUplink = (cutOff: object[], quorum: object[]): object =>
+  withCause({ id: 'network/timeout', sides: { cutOff, quorum } });
 const KILLED = { id: 'ended/killed', certainty: 'likely', servers: [zk2] };
 const answerWith = (...incidents: object[]): object => ({
   incidents,
@@ -165,6 +178,16 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
     ['the kill of a server that is still starting', { alsoSeen: [KILLED] }, [], afterKill(30_800)],
     ['the kill of a server that is back', { alsoSeen: [KILLED] }, ['false cause'], afterKill(25_000)],
     ['an earlier kill as the cause', { cause: KILLED }, ['false cause', 'absent cause'], afterKill(30_800)],
+  ],
+  sides: [
+    ['both servers of a rack', onUplink([zk1, zk4], [zk2, zk3]), [], cuttingOff('zk1', 'zk4')],
+    ['one server of a rack', onUplink([zk1], [zk2, zk3]), ['absent sides'], cuttingOff('zk1', 'zk4')],
+    [
+      'a server on the wrong side',
+      onUplink([zk1, zk2], [zk3, zk4]),
+      ['false sides', 'absent sides'],
+      cuttingOff('zk1', 'zk4'),
+    ],
   ],
   writes: [
     ['a stop that is too short for a gap', { ...noWrites(800, 800), noWritesMs: 800 }, [], afterKill(30_800)],
@@ -334,10 +357,10 @@ describe('the judge of a mark', () => {
 });
 
 describe('the judge of a story', () => {
-  it('finds each kind but the steps right in the right answer', () => {
+  it('finds each kind but the sides and the steps right in the right answer', () => {
     const judgements = judgeIncidents(answerWith(RIGHT), TRUTH);
     assert.deepEqual(faultsIn(judgements), []);
-    assert.deepEqual(new Set([...judgements.map(({ kind }) => kind), 'steps']), new Set(KINDS));
+    assert.deepEqual(new Set([...judgements.map(({ kind }) => kind), 'sides', 'steps']), new Set(KINDS));
   });
 
   for (const kind of KINDS) {

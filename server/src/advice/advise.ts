@@ -51,16 +51,17 @@ function withCollectCommand(
   const first = steps.find(({ asksForLogs, command }) => asksForLogs && command === undefined);
   const source = members.some(({ launcher }) => launcher?.kind === 'pod')
     ? '--namespace NAMESPACE'
-    : `${hostsArg(serversOf(members), cluster)} --sudo`;
+    : `${hostsArg(serversOf(members), first?.logsOf, cluster)} --sudo`;
   const since = from ? ` --since ${new Date(from).toISOString().slice(0, 10)}` : '';
   const command = `log-lens collect ${source}${since} --output more-logs`;
-  return steps.map((step) => (step === first ? { ...step, command, collectsLogs: true } : step));
+  return steps.map((step) => (step === first ? { ...step, command, collectsLogs: source } : step));
 }
 
-/** Lists the hosts of some servers. It is a placeholder unless they are the whole ensemble, each at its own address. */
-function hostsArg(servers: readonly Server[], cluster: Cluster): string {
+/** Lists the hosts of the `wanted` servers, or else of all. It is a placeholder unless each has its own known address. */
+function hostsArg(all: readonly Server[], wanted: readonly Server[] | undefined, cluster: Cluster): string {
+  const servers = wanted?.length ? wanted : all;
   const hosts = new Set(servers.flatMap((server) => hostOf(server, cluster) ?? []));
-  const isWhole = !cluster.coverage.isSparse && servers.length > 1 && servers.length >= cluster.size;
+  const isWhole = !cluster.coverage.isSparse && all.length > 1 && all.length >= cluster.size;
   const isKnown = isWhole && hosts.size === servers.length && ![...hosts].some(isLoopback);
   return isKnown ? [...hosts].join(' ') : 'HOSTS';
 }

@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import type { FileRequest } from '../facts/attachments/missingFiles.ts';
 import type { Server } from '../facts/cluster.ts';
 import type { Container } from '../facts/containers/containers.ts';
 import type { Risk, Suspect } from '../protocol/incidents.ts';
@@ -29,8 +30,10 @@ export interface AdviceStep {
   readonly needsNewLogs?: true;
   /** Set if the step asks for files that `log-lens collect` fetches. The first such step gets that command. */
   readonly asksForLogs?: true;
-  /** Set on the step that got that command. */
-  readonly collectsLogs?: true;
+  /** With `asksForLogs`: the servers whose files are missing. Without it, the step is about all. */
+  readonly logsOf?: readonly Server[] | undefined;
+  /** On the step that got that command: the arguments that say where it collects. */
+  readonly collectsLogs?: string;
   /** Whether the step starts or restarts its servers. */
   readonly isStart?: boolean;
   /** Set if the command starts, stops or restarts the servers. Containers then get one of Docker. */
@@ -77,8 +80,10 @@ export type Advice = (deployment: Deployment, servers: readonly Server[]) => Ste
 export const askWhatRan = (text: string): AdviceStep => ({ text, asksWhatRan: true });
 
 /** Builds a step that asks for missing logs, if any are missing. */
-export const askForLogs = (text: string | undefined): AdviceStep | undefined =>
-  text === undefined ? undefined : { text, asksForLogs: true };
+export function askForLogs(request: string | FileRequest | undefined): AdviceStep | undefined {
+  if (request === undefined) return undefined;
+  return { ...(typeof request === 'string' ? { text: request } : request), asksForLogs: true };
+}
 
 export function flatSteps(steps: Steps): AdviceStep[] {
   if (!steps) return [];

@@ -1,6 +1,7 @@
 import type { Advice, Sentences } from '../advice/step.ts';
 import type { Cluster, Server, ServerPause } from '../facts/cluster.ts';
 import type { Evidence } from '../facts/evidence.ts';
+import type { Sides } from '../facts/links/sides.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
 import type { Instant, Interval } from '../log/instant.ts';
@@ -140,6 +141,8 @@ export interface Finding extends BaseFinding {
   readonly detail?: string;
   /** A sentence about a circumstance that is no fault itself, such as a tight timeout. */
   readonly remark?: string | undefined;
+  /** Set if its server was cut off together with others. */
+  readonly sides?: Sides | undefined;
   /** True if a CPU limit may explain it as well as the network does. */
   readonly mayBeThrottled?: true;
   /** True if the server still gets no answer to its votes, so that it may need a restart after the repair. */

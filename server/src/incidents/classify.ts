@@ -8,6 +8,7 @@ import { countBelow } from '../log/bisect.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import type { Writer } from '../protocol/correlation.ts';
 import type { OutageGroup } from './groupOutages.ts';
+import { splitOffLateReturns } from './lateReturns.ts';
 
 /** An incident with what the history shows about writes meanwhile, before its texts are built. */
 export interface DiagnosedIncident extends GroupedIncident {
@@ -64,8 +65,11 @@ export interface GroupedIncident extends Interval {
 
 /** Turns groups of outages into incidents, in time order. */
 export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): GroupedIncident[] {
+  const separate = groups
+    .flatMap((group) => splitOffLateReturns(group, cluster))
+    .sort((a, b) => a.from - b.from);
   // An excerpt may end before it shows what became of the leader.
-  const reportable = cluster.coverage.isSparse ? groups : groups.filter(isReportable);
+  const reportable = cluster.coverage.isSparse ? separate : separate.filter(isReportable);
   const starts = reportable.map(({ from }) => from).sort((a, b) => a - b);
   // For speed, keep only the outages that may still be open when another group begins. Of thousands, few are.
   const outages = reportable

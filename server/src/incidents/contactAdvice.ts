@@ -14,6 +14,7 @@ import {
 } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
+import type { Sides } from '../facts/links/sides.ts';
 import { formatServerList } from '../facts/names.ts';
 import { peerReportOf } from '../facts/outages/outages.ts';
 import type { DiagnosedIncident } from './classify.ts';
@@ -40,7 +41,7 @@ export function forWholeIncident(
   const open = incident.outages.filter((other) => isStillOut(other) && !otherFaults.includes(other));
   const unanswered = isLinkFault(finding) ? open.filter((other) => other.cause.hasUnansweredVotes) : [];
   const isMain = finding === cause;
-  const together = isMain && isLinkFault(cause) ? cutOffWith(outage, incident) : [];
+  const together = isMain && isLinkFault(cause) && !cause.sides ? cutOffWith(outage, incident) : [];
   const ping = isMain && !cluster.coverage.isSparse && pingStillOut(finding, outage, incident, cluster);
   // A server that froze, and then did not get back, may be throttled. A single freeze is over at once.
   const isStarved =
@@ -57,6 +58,7 @@ export function forWholeIncident(
     const toCheck = needsCheck && !hasOwnCheck ? [...new Set([...checked, ...distinctServers(open)])] : [];
     return [
       !own[0]?.testsLink && ping,
+      isMain && cause.sides && checkBetweenSides(cause.sides),
       isStarved && checkThrottling(outage.server),
       own.filter(({ isServingCheck }) => !isServingCheck || toCheck.length === 0),
       together.length > 1 && checkWhatIsShared(together),
@@ -79,6 +81,13 @@ function cutOffWith({ server, from, lostRole }: DiagnosedOutage, { outages }: Di
     ),
   );
 }
+
+const checkBetweenSides = ({ cutOff, quorum }: Sides): string =>
+  t(
+    'Check what connects {0} to {1}, such as a switch, an uplink or a firewall. Within each group, packets got through.',
+    formatServerList(cutOff),
+    formatServerList(quorum),
+  );
 
 const checkWhatIsShared = (servers: readonly Server[]): string =>
   t("Check what {0} share, such as a switch, an uplink or the leader's host.", formatServerList(servers));

@@ -1,3 +1,4 @@
+import { rankingOf } from '../features/findings/groups.ts';
 import { incidents } from '../features/incidents/incidents.ts';
 import { orBackupUri } from '../files/captures/dataFileUris.ts';
 import type { IncidentsAnswer, IncidentsParams, IncidentsWithUnassigned } from '../protocol/index.ts';
@@ -24,6 +25,7 @@ export async function listIncidents(
   const decodedFiles = findDecodedFiles(snapshot, answer);
   return {
     ...answer,
+    ranking: rankingOf(answer),
     ...(decodedFiles.length > 0 && { decodedFiles }),
     ...(dataCopies > 0 && { dataCopies }),
     ...(notes.length > 0 && { timeNotes: notes }),

@@ -59,6 +59,8 @@ export interface IncidentCause {
   certainty: Certainty;
   /** The servers on which the operator has to act. May be empty. */
   servers: ServerName[];
+  /** For a partition: the servers that reached only each other, and those that had a quorum without them. */
+  sides?: { cutOff: ServerName[]; quorum: ServerName[] };
   /** What to do or check next: the text of all `steps`. Absent only if nothing is wrong. */
   fix?: string;
   /** The same advice as ordered steps, with commands and risks. */
@@ -92,8 +94,8 @@ export interface Step {
   linkToUnusual?: string;
   /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
   asksWhatRan?: true;
-  /** Set if the step asks for logs, and its command is the one that collects them. Not part of the terminal's JSON. */
-  collectsLogs?: true;
+  /** If the step's command collects the logs that it asks for: where. Not part of the terminal's JSON. */
+  collectsLogs?: string;
   /** Set on the step which says that nothing is to be done. Only the JSON has that step, without this field. */
   isHidden?: true;
   /** Set on a final check: that its servers are serving, or can connect to a peer. */

@@ -9,6 +9,8 @@ export interface PrecedingAction {
   hosts: string[];
   /** The line that logs it, for each host. */
   lines: IncidentLine[];
+  /** Set if such an action can cause this fault. Not part of the terminal's JSON. */
+  fitsFault?: true;
 }
 
 /** The answer in at most three statements: ZooKeeper's state, what happened, and what came just before. */

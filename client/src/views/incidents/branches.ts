@@ -1,7 +1,6 @@
 import {
   type Change,
   dayText,
-  findingsInTimeOrder,
   hasTimeline,
   type Incident,
   type IncidentsAnswer,
@@ -69,13 +68,16 @@ export type IncidentBranch =
 
 export type FindingBranch = Extract<IncidentBranch, { kind: 'incident' | 'problem' | 'recurrence' }>;
 
-function firstFindingOf(row: FindingBranch): ListedFinding {
-  if (row.kind === 'recurrence') return row.first;
-  return row.kind === 'problem' ? row.problem : row.incident;
+function findingsIn(row: FindingBranch): readonly ListedFinding[] {
+  if (row.kind === 'recurrence') return row.incidents;
+  return [row.kind === 'problem' ? row.problem : row.incident];
 }
 
 /** Returns the children of a row, or the top-level rows. */
-export function children(branch: IncidentBranch | undefined, answer: IncidentsAnswer): IncidentBranch[] {
+export function children(
+  branch: IncidentBranch | undefined,
+  answer: IncidentsWithUnassigned,
+): IncidentBranch[] {
   if (!branch) return rootRows(answer);
   if (branch.kind === 'changes') return branch.changes.map((change) => changeRow(change, branch.timeFormat));
   return branch.kind === 'recurrence'
@@ -100,8 +102,10 @@ function rootRows(answer: IncidentsWithUnassigned): IncidentBranch[] {
   if (servers + incidents.length + problems.length + unread.length + pending.length === 0) return data;
   const timeFormat = timeFormatOf(answer);
   const groups = groupRows(answer, timeFormat);
-  const places = new Map(findingsInTimeOrder(answer).map((finding, place) => [finding, place]));
-  const placeOf = (row: FindingBranch): number => places.get(firstFindingOf(row)) ?? 0;
+  const all = [...incidents, ...problems];
+  const places = new Map(answer.ranking?.map((position, place) => [all[position], place]));
+  const placeOf = (row: FindingBranch): number =>
+    Math.min(...findingsIn(row).map((finding) => places.get(finding) ?? 0));
   const recurringIndexes = new Set(groups.flatMap(({ recurrence }) => recurrence.incidents));
   const ensemble = ensembles.length > 1 && ({ showsEnsemble: true } as const);
   const tools = hasTimeline(answer)

@@ -6,6 +6,7 @@ import { LONG_TIMEOUT_MS, SLACK_MS } from './facts.mjs';
 import { judgeMark } from './marks.mjs';
 import { judgeCountedLines, outages } from './outages.mjs';
 import { sessions } from './sessions.mjs';
+import { sides } from './sides.mjs';
 import { steps } from './steps.mjs';
 import { traffic } from './traffic.mjs';
 import { judgeAllClear, judgeState, writes } from './writes.mjs';
@@ -17,7 +18,7 @@ import { judgeAllClear, judgeState, writes } from './writes.mjs';
  */
 
 /** @type {Record<string, import('./facts.mjs').Judge>} */
-const JUDGES = { cause: causes, writes, outages, sessions, clients, before: commands, traffic, steps };
+const JUDGES = { cause: causes, sides, writes, outages, sessions, clients, before: commands, traffic, steps };
 export const KINDS = Object.keys(JUDGES);
 /** The kind that only Correlate has, and that is no part of a finding. */
 export const MARKS = 'marks';

@@ -4,8 +4,14 @@ import { formatServerList } from '../names.ts';
 import type { ServerOutage } from '../outages/outages.ts';
 import { settingsOf } from '../setup/settings.ts';
 
+/** A sentence that asks for files, and the servers that have them. These are undefined if not all are known. */
+export interface FileRequest {
+  readonly text: string;
+  readonly logsOf: readonly Server[] | undefined;
+}
+
 /**
- * Returns a sentence that asks the user for the missing files of some servers, or undefined if none is
+ * Asks the user for the missing files of some servers. Undefined if none is
  * missing. It covers their server logs at the time of the outage, and their GC log or zoo.cfg (`extraKind`).
  * With `hasUnknownPeers`, it also asks for the logs of servers that no log names.
  */
@@ -13,7 +19,7 @@ export function askForFiles(
   servers: readonly Server[],
   extraKind: 'gc' | 'config',
   { outage, cluster, hasUnknownPeers }: { outage: ServerOutage; cluster: Cluster; hasUnknownPeers?: boolean },
-): string | undefined {
+): FileRequest | undefined {
   const atWarn = servers.filter(({ coverage }) => coverage === 'warnings');
   // A log that is not used after a clock step is complete all the same.
   const used = servers.filter(({ clockSteppedAt }) => clockSteppedAt === undefined);
@@ -39,12 +45,14 @@ export function askForFiles(
       'Add {0}.',
       more.reduce((all, next) => t('{0}, and {1}', all, next), first),
     );
-  if (atWarn.length === 0) return request;
+  const incomplete = new Set([...atWarn, ...withoutLog, ...cutShort, ...withoutExtraFile]);
+  const logsOf = hasUnknownPeers ? undefined : [...incomplete];
+  if (atWarn.length === 0) return request ? { text: request, logsOf } : undefined;
   const level = t(
     'The log of {0} has only warnings. Add the unfiltered log, or log at level INFO from now on.',
     formatServerList(atWarn),
   );
-  return request ? t('{0} {1}', level, request) : level;
+  return { text: request ? t('{0} {1}', level, request) : level, logsOf };
 }
 
 /** Whether a server log that may explain an outage was not collected. Other checks can then wait. */

@@ -2,6 +2,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { lineAt } from '../../files/slices/sliceText.ts';
 import type { Clock, MeasuredStep } from '../../log/clock.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import { formatDuration } from '../../protocol/spans.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import type { Cluster } from '../cluster.ts';
 import type { Omissions } from '../omissions.ts';
@@ -34,6 +35,10 @@ export async function serverSteps(
   }
   return [];
 }
+
+/** Formats the size of a step: `−40 s`. */
+export const signedSpan = (byMs: number): string =>
+  `${byMs < 0 ? '−' : '+'}${formatDuration(Math.abs(byMs))}`;
 
 /** How long after a time jump a suspended server may notice that it lost its role, in ms. */
 const NOTICE_MS = 10_000;

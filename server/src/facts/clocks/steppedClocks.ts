@@ -2,7 +2,9 @@
 import { t } from '#translate';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, instant, type Span } from '../../log/instant.ts';
+import { only } from '../../log/listsBy.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
+import { formatDuration } from '../../protocol/spans.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { MAX_REST_MS } from '../../workspace/clocks/skew/correctableStep.ts';
 import { stepsBackIn } from '../../workspace/clocks/stepsBack.ts';
@@ -12,6 +14,7 @@ import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isServing, type Server } from '../cluster.ts';
 import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
 import { serverName } from '../names.ts';
+import { serverSteps, signedSpan } from './serverSteps.ts';
 import { endOf, type Step, stepsForward } from './stepsForward.ts';
 
 /** The times that a clock showed twice, and the first line after it was set back. */
@@ -47,10 +50,27 @@ export async function withoutSteppedEnds(servers: readonly Server[], ensemble: E
   const found = steps.size > 0 ? steps : await stepsForward(complete, ensemble);
   // Clocks that step together still agree.
   if (found.size > 1) return [...servers];
-  return servers.map((server) => {
+  return mapConcurrently(servers, 1, async (server) => {
     const step = found.get(server);
-    return step ? untilStep(server, step) : server;
+    return step ? untilStep(server, step, await stepNote(server, step)) : server;
   });
+}
+
+/** Says how far a clock stepped. A log's own timestamps go back by less, because time passed between its lines. */
+async function stepNote(server: Server, { mayBeStall, backMs }: Step): Promise<string> {
+  const name = serverName(server);
+  const measured = only(await serverSteps([...server.logs, ...server.gcLogs], server.periods));
+  if (measured)
+    return t('The clock of {0} stepped by {1} shortly before its log ends.', name, signedSpan(measured.byMs));
+  if (backMs !== undefined)
+    return t(
+      'The clock of {0} stepped back by at least {1} shortly before its log ends.',
+      name,
+      formatDuration(backMs),
+    );
+  return mayBeStall
+    ? t('The clock of {0} may have stepped shortly before its log ends.', name)
+    : t('The clock of {0} stepped shortly before its log ends.', name);
 }
 
 async function lastStepBack(server: Server): Promise<Step | undefined> {
@@ -60,12 +80,13 @@ async function lastStepBack(server: Server): Promise<Step | undefined> {
   if (!step) return undefined;
   return {
     after: instant(step.to),
+    backMs: step.to - step.from,
     isLater: (at, location) =>
       location?.uri === step.uri && location.line !== undefined ? location.line >= step.line : at > step.to,
   };
 }
 
-function untilStep(server: Server, { after, mayBeStall, isLater }: Step): Server {
+function untilStep(server: Server, { after, isLater }: Step, stepText: string): Server {
   const firstLater = server.periods.findIndex(({ from, location }) => isLater(from, location));
   const periods = firstLater < 0 ? server.periods : server.periods.slice(0, firstLater);
   const last = periods.at(-1);
@@ -74,15 +95,7 @@ function untilStep(server: Server, { after, mayBeStall, isLater }: Step): Server
   // The leader's line about an attempt that has just begun does not show that it succeeded.
   const attemptMs = isMemberRole(last) && !isServing(last) ? STATE_TOLERANCE_MS : 0;
   const to = instant(Math.max(after, last.from + attemptMs, troubles.at(-1)?.at ?? after));
-  const note = mayBeStall
-    ? t(
-        'The clock of {0} may have stepped shortly before its log ends. From then on, its state is taken from the other logs.',
-        serverName(server),
-      )
-    : t(
-        'The clock of {0} stepped shortly before its log ends. From then on, its state is taken from the other logs.',
-        serverName(server),
-      );
+  const note = t('{0} {1}', stepText, t('From then on, its state is taken from the other logs.'));
   server.omissions?.add(note, { from: to, to: Infinity });
   return {
     ...server,

@@ -18,6 +18,8 @@ import { serverSteps } from './serverSteps.ts';
 export interface Step {
   /** The last time that is known to precede the step. */
   readonly after: Instant;
+  /** How far the clock went back, if the log shows that. */
+  readonly backMs?: number;
   /** True if a server that stalled would leave the same lines. */
   readonly mayBeStall?: true;
   readonly isLater: (at: number, location: FileLocation | undefined) => boolean;

@@ -4,6 +4,7 @@ import { isMisdated } from '../clocks/doubtfulLines.ts';
 import type { Cluster } from '../cluster.ts';
 import { periodBegunBy } from '../roles/periods.ts';
 import { addressesOf, failedAttempts } from './attempts.ts';
+import type { ClientEvent } from './clientLogs.ts';
 import { type Disruption, expiryOf, type KnownOutage } from './disruption.ts';
 import { serverOfEvent } from './findDisruptions.ts';
 import { findWrongPort } from './wrongPort.ts';
@@ -68,6 +69,21 @@ export const lackedOnlyNames = cached((disruption: Disruption, { span }: Cluster
   );
 });
 
+/**
+ * Whether a client found its connection closed only well after a lost quorum was back. The servers closed their
+ * connections at once, so the client itself may have stalled. A server that stalled closes them as it returns.
+ */
+function isNoticedLate({ kind, wasConnected, at }: ClientEvent, outage: KnownOutage): boolean {
+  const { from, to, noWritesMs, server } = outage;
+  const closedBy = from + Math.max(noWritesMs, server.timeoutMs) + OUTAGE_SLACK_MS;
+  const isClose = wasConnected && kind === 'connection-closed';
+  return isClose && noWritesMs > 0 && closedBy < at && at < to - OUTAGE_SLACK_MS;
+}
+
+/** Whether an outage had closed a client's connection well before the client noticed. */
+export const wasNoticedLate = ({ events: [loss], outages }: Disruption): boolean =>
+  loss !== undefined && outages.some((outage) => isNoticedLate(loss, outage));
+
 /** Finds the outages that cost the client its connection, or that it had no time to recover from. */
 const findOutagesHit = cached((disruption: Disruption, cluster: Cluster): KnownOutage[] => {
   const { events, server, from, reset, tickMs, timeoutMs = 0 } = disruption;
@@ -98,6 +114,7 @@ const findOutagesHit = cached((disruption: Disruption, cluster: Cluster): KnownO
         // An outage ends the connections that it affects as it begins, or while it stops the writes.
         const lateMs = event.at - outage.from - outage.noWritesMs - outage.server.timeoutMs;
         if (event.wasConnected && lateMs > (timeoutMs || MAX_NOTICE_MS)) return false;
+        if (isNoticedLate(event, outage)) return false;
         // One server that has long been out does not explain a failure at an unknown address.
         return outage.noWritesMs > 0 || cluster.size <= 1 || from - outage.from <= MAX_NOTICE_MS;
       }),

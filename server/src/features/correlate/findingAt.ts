@@ -4,7 +4,7 @@ import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
-import { findCausingOutages, outlastsOutages } from '../../facts/sessions/serverTrouble.ts';
+import { findCausingOutages, outlastsOutages, wasNoticedLate } from '../../facts/sessions/serverTrouble.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { type DiagnosedDisruption, incidentBehind } from '../../incidents/disruptions.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
@@ -132,7 +132,8 @@ export async function findingAt(
     ...incidentsOf(occurrences.filter(({ incident, hasPivot }) => hasPivot ?? isRepeatOf(incident, pivot))),
   ];
   // An outage that only triggered the client's trouble does not explain it.
-  const isOnlyTrigger = disruption !== undefined && outlastsOutages(disruption, cluster);
+  const isOnlyTrigger =
+    disruption !== undefined && (outlastsOutages(disruption, cluster) || wasNoticedLate(disruption));
   const fresh = isOnlyTrigger ? [] : ongoing.filter(({ from }) => at - from < FRESH_MS);
   const ownServer = pivot.uri === undefined ? undefined : cluster.ensemble.memberOf(pivot.uri)?.node.name;
   const ofOwnServer = ongoing.filter(
@@ -238,7 +239,7 @@ const isSameDisruption = (a: Disruption, b: Disruption): boolean =>
 /** Finds the row of the list that has a disruption, or else the outage that caused it. */
 function rowOf(
   disruption: DiagnosedDisruption,
-  { disruptions, problems }: FoundProblems,
+  listed: FoundProblems,
   incidents: readonly DiagnosedIncident[],
   cluster: Cluster,
 ): Pick<FindingAtLine, 'listedAs'> {
@@ -248,15 +249,15 @@ function rowOf(
     listedAs: { is: 'incident', began, ensemble: cluster.ensemble.name },
   });
   if (behind) return rowOfIncident(behind);
-  const problem = problems.find(
+  const problem = [...listed.problems, ...listed.covered.keys()].find(
     (row) =>
-      disruptions
+      listed.disruptions
         .get(row)
         ?.flat()
         .some((member) => isSameDisruption(member, disruption)) ??
       (categoryOf(row.cause) === categoryOf(cause) && row.from <= to && row.to >= from - SAME_EVENT_MS),
   );
-  if (problem) return listedAs(problem);
+  if (problem) return listedAs(problem, listed);
   const causes = findCausingOutages(disruption, cluster);
   const incident = incidents.findLast(({ outages }) =>
     outages.some((outage) =>
@@ -289,7 +290,12 @@ const MAX_OTHERS = 5;
 
 /** Names other findings of the same time in `alsoSeen`, by their titles. */
 function withOthers(main: FindingAtLine, others: readonly FindingAtLine[]): FindingAtLine {
-  const byTitle = new Map(others.map(({ title, cause }) => [title, { ...cause, words: title, servers: [] }]));
+  const isCoveredClient = ({ listedAs: row }: FindingAtLine): boolean =>
+    main.findingType === 'incident' && row?.is === 'incident' && row.began === main.from;
+  const separate = others.filter((other) => !isCoveredClient(other));
+  const byTitle = new Map(
+    separate.map(({ title, cause }) => [title, { ...cause, words: title, servers: [] }]),
+  );
   byTitle.delete(main.title);
   const loss = losesData(main.cause) ? undefined : others.find(({ cause }) => losesData(cause));
   return {

@@ -1,10 +1,6 @@
 // Decides which findings share a block of the answer, and in which order the blocks come.
 import { presentSentences } from '../../advice/step.ts';
-import { isOfVictim, suddenFaultOf } from '../../diagnosis/onsets.ts';
 import { losesData } from '../../diagnosis/traits.ts';
-import { CLIENT_LEAD_MS } from '../../log/tolerances.ts';
-import { isUnknownCause } from '../../protocol/causeTraits.ts';
-import { startOf } from '../../protocol/findingVerdict.ts';
 import type {
   Incident,
   IncidentCause,
@@ -44,6 +40,19 @@ export function groupFindings(answer: Answer): FindingGroup[] {
   });
 }
 
+/** Lists the positions of an answer's findings in the order of their blocks. */
+export function rankingOf(answer: Answer): number[] {
+  const positions = new Map(
+    [...answer.incidents, ...answer.problems].map((finding, index) => [finding, index]),
+  );
+  return groupFindings(answer)
+    .flatMap(findingsOf)
+    .flatMap((finding) => positions.get(finding) ?? []);
+}
+
+export const findingsOf = ({ example, incidents }: FindingGroup): readonly ListedFinding[] =>
+  incidents.length > 0 ? incidents : [example];
+
 export const groupOfFinding = (finding: ListedFinding): FindingGroup => ({
   example: finding,
   incidents: finding.findingType === 'incident' ? [finding] : [],
@@ -72,24 +81,4 @@ function groupOfEntry(entry: SummaryEntry, answer: Answer): FindingGroup {
   // Data that was lost in an incident comes before its own cause, so that it is copied before any restart.
   const hasOtherLoss = losesData(entry.cause) && !losesData(group.cause);
   return hasOtherLoss ? { ...group, statements: entry.statements, cause: entry.cause } : group;
-}
-
-/** Whether a client's problem only repeats what the impact of the servers' incidents says. */
-export function isCoveredByIncidents(finding: ListedFinding, incidents: readonly Incident[]): boolean {
-  if (finding.findingType !== 'problem' || finding.undated || finding.harm === 'data') return false;
-  const { subject, cause, count, clientImpact = [], occurrenceStarts = [startOf(finding)] } = finding;
-  // A client's own logs cannot tell a fault of its link from one of the servers.
-  const isOnlyEffect = isOfVictim(cause) || isUnknownCause(cause) || suddenFaultOf(cause) === 'link';
-  const naming = incidents.filter(
-    (incident) =>
-      (isOnlyEffect || cause.id === incident.cause.id) &&
-      incident.affectedClients?.some(({ name }) => name === subject),
-  );
-  const isCovered = (at: number): boolean =>
-    naming.some(({ from, to }) => from - CLIENT_LEAD_MS <= at && at <= to);
-  return (
-    count === occurrenceStarts.length &&
-    occurrenceStarts.every(isCovered) &&
-    clientImpact.every((sentence) => naming.some((incident) => incident.clientImpact?.includes(sentence)))
-  );
 }

@@ -92,19 +92,12 @@ export function rankFindings({ incidents, problems, recurrences }: Findings): Su
   ].sort(byHarm);
   const findingsOf = ({ entry }: SummaryCandidate): ListedFinding[] =>
     [problemOf(entry, problems) ?? [], entry.incidents.map((index) => incidents[index] as Incident)].flat();
-  // A chronic condition comes before what it may explain, and a series before one brief, unexplained election.
+  // A chronic condition comes before what it may explain.
   const precedes = ({ entry }: SummaryCandidate, other: SummaryCandidate): boolean => {
     const condition = problemOf(entry, problems);
-    return (
-      !isLasting(other.entry) &&
-      (condition ? mayExplain(condition, findingsOf(other)) : isBriefAndUnexplained(findingsOf(other)))
-    );
+    return condition !== undefined && !isLasting(other.entry) && mayExplain(condition, findingsOf(other));
   };
-  const leading = candidates.filter(({ entry }) =>
-    entry.problem === undefined
-      ? entry.harm === 'recurring' && !isStopOrKill(entry.cause)
-      : problems[entry.problem]?.chronic,
-  );
+  const leading = candidates.filter(({ entry }) => problemOf(entry, problems)?.chronic);
   const ordered = candidates.flatMap((other) => [
     ...leading.filter((first) => precedes(first, other)),
     other,
@@ -113,15 +106,6 @@ export function rankFindings({ incidents, problems, recurrences }: Findings): Su
 }
 
 const isLasting = ({ harm }: SummaryEntry): boolean => harm === 'data' || harm === 'down';
-
-const isBriefAndUnexplained = ([finding, second]: readonly ListedFinding[]): boolean =>
-  !second &&
-  finding !== undefined &&
-  finding.findingType === 'incident' &&
-  isUnknownCause(finding.cause) &&
-  finding.sessionsExpired === 0 &&
-  !isLongWriteStop(finding) &&
-  longestOutageMs(finding) <= QUICK_RESTART_MS;
 
 /** Creates a filter that drops repeated entries, as when each of several files reports the same. */
 function isFirstOfItsText(): (candidate: SummaryCandidate) => boolean {

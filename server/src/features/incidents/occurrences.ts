@@ -42,17 +42,28 @@ const moment = (at: number): Span => ({ from: at, to: at });
 export const distanceTo = ({ instant, resolutionMs = 0 }: PivotPlace, { from, to }: Span): number =>
   Math.max(0, from - instant - resolutionMs, instant - to);
 
-export const listedAs = ({ from, title }: Problem): Required<Pick<FindingAtLine, 'listedAs'>> => ({
-  listedAs: { is: 'problem', began: from, title },
-});
+/** Returns the row of the list that has a problem: its own, or that of the incident that covers it. */
+export function listedAs(
+  problem: Problem,
+  { covered }: FoundProblems,
+): Required<Pick<FindingAtLine, 'listedAs'>> {
+  const incident = covered.get(problem);
+  return {
+    listedAs: incident
+      ? { is: 'incident', began: incident.from, ensemble: incident.ensemble }
+      : { is: 'problem', began: problem.from, title: problem.title },
+  };
+}
 
 /** Finds each problem's occurrence that is nearest to a pivot. Rejects with the signal's reason. */
 export function occurrencesAt(
   pivot: PivotPlace,
-  { problems, findings, disruptions }: FoundProblems,
+  found: FoundProblems,
   cluster: Cluster,
   control: TaskControl,
 ): Promise<Occurrence[]> {
+  const { findings, disruptions } = found;
+  const problems = [...found.problems, ...found.covered.keys()];
   // An expiry that only a server logged explains the lines of its own session, and no others.
   const hasContext = (problem: Problem): boolean =>
     disruptions.get(problem)?.some(([{ client }]) => client !== undefined) ?? true;
@@ -70,7 +81,7 @@ export function occurrencesAt(
       present: (group ?? finding?.occurrences) ? [] : spans,
       onsets: [problem.from],
     };
-    return { ...occurrence, incident: { ...occurrence.incident, ...listedAs(problem) } };
+    return { ...occurrence, incident: { ...occurrence.incident, ...listedAs(problem, found) } };
   });
 }
 

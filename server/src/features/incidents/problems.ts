@@ -37,12 +37,13 @@ import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
-import type { Problem } from '../../protocol/incidents.ts';
+import type { Incident, Problem } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { findCoveredProblems } from '../findings/coveredClients.ts';
 import {
   harmToClient,
   isWorthNaming,
@@ -58,6 +59,8 @@ import { toProtocolCause } from './protocolCause.ts';
 
 export interface FoundProblems {
   readonly problems: Problem[];
+  /** The clients' problems that are not among them, because an incident's impact says the same. */
+  readonly covered: ReadonlyMap<Problem, Incident>;
   /** What each problem was made from. A group of warnings has no entry. */
   readonly findings: ReadonlyMap<Problem, Diagnosed<ProblemFinding>>;
   readonly disruptions: ReadonlyMap<Problem, readonly Occasion[]>;
@@ -269,10 +272,13 @@ async function readProblems(
   const withHarm = new Map<Problem, Diagnosed<ProblemFinding>>();
   for (const [problem, finding] of findings)
     withHarm.set(await withHarmOf(takenOver.get(finding) ?? [], problem, cluster, control), finding);
+  const all = [...withHarm.keys(), ...disruptions.keys()];
+  const covered = await findCoveredProblems(all, incidents, snapshot, control);
   return {
     omissions: ofSessions.omissions,
     disruptions,
-    problems: [...withHarm.keys(), ...disruptions.keys()],
+    problems: all.filter((problem) => !covered.has(problem)),
+    covered,
     findings: withHarm,
     explained,
   };

@@ -35,6 +35,13 @@ export const toProtocolCause = async (
   id: cause.id,
   certainty: cause.certainty,
   servers: cause.servers.map(toProtocolName),
+  ...('verbPhrase' in cause &&
+    cause.sides && {
+      sides: {
+        cutOff: cause.sides.cutOff.map(toProtocolName),
+        quorum: cause.sides.quorum.map(toProtocolName),
+      },
+    }),
   ...(cause.knownBug && { knownBug: cause.knownBug }),
   ...(cause.repair && { fixedAt: cause.repair.at }),
   ...(await advise(adviceOf(cause, stillOut), affected, cluster, {

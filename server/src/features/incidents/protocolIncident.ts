@@ -14,8 +14,9 @@ import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
 import { expiredTexts } from '../../incidents/expiredTexts.ts';
 import { incidentTexts } from '../../incidents/incidentTexts.ts';
 import { mainCauseOf, repairOf, serversWithCause } from '../../incidents/mainCause.ts';
+import { missingLogText } from '../../incidents/missingLog.ts';
 import { adviceFor } from '../../incidents/rollouts.ts';
-import { asStatements, describedBy, verdictFrom } from '../../incidents/statements.ts';
+import { asBrief, asStatements, describedBy, verdictFrom } from '../../incidents/statements.ts';
 import { unassignedLogsText } from '../../incidents/unassignedLogs.ts';
 import { instant } from '../../log/instant.ts';
 import type { Incident, IncidentCause, Outage } from '../../protocol/incidents.ts';
@@ -55,6 +56,7 @@ async function describeIncident(
   const texts = incidentTexts(found, cluster);
   const statements = [
     ...texts.statements,
+    ...asBrief(asStatements('detail', missingLogText(found, cluster))),
     ...asStatements('detail', await unassignedLogsText(found, cluster)),
   ];
   const measured = await incidentTraffic(found, cluster, control);

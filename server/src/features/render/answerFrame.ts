@@ -1,19 +1,16 @@
 // What stands above and below the blocks of an answer.
 import { t } from '#translate';
 import type { IncidentsAnswer } from '../../protocol/incidents.ts';
-import { isCoveredByIncidents } from '../findings/groups.ts';
 import type { OutputBlock } from './blocks.ts';
 import { commonDay } from './countTable.ts';
 import { answerHeading, countTexts, omissionBlocks, outputStyleFor } from './incidentBlocks.ts';
 
-/** Counts the findings that are shown, names their day and time zone, and says what was not analysed. */
-export function headingBlocks(answer: IncidentsAnswer, zone: string, isBrief = true): OutputBlock[] {
-  const { incidents } = answer;
-  const problems = answer.problems.filter((problem) => !isBrief || !isCoveredByIncidents(problem, incidents));
-  const shown = { ...answer, problems };
+/** Counts the findings, names their day and time zone, and says what was not analysed. */
+export function headingBlocks(answer: IncidentsAnswer, zone: string): OutputBlock[] {
+  const { incidents, problems } = answer;
   const hasNoTime = incidents.length === 0 && problems.length > 0 && problems.every(({ undated }) => undated);
   const day = commonDay(answer, outputStyleFor(zone, String));
-  const text = hasNoTime ? countTexts(shown).join(' · ') : answerHeading(shown, zone, day);
+  const text = hasNoTime ? countTexts(answer).join(' · ') : answerHeading(answer, zone, day);
   return [{ text }, ...omissionBlocks(answer)];
 }
 

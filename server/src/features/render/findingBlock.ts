@@ -29,6 +29,7 @@ import {
   withOtherCauses,
 } from './statementFields.ts';
 import {
+  actionQuotes,
   beforeQuotes,
   briefStory,
   commonActionQuotes,
@@ -108,7 +109,7 @@ export const shortestBlock = (block: Entry, { statements }: FindingGroup): Entry
   folded: [],
 });
 
-/** Adds the deciding row and the first step to {@link shortestBlock}. A risky step is shown only with its procedure. */
+/** Adds a command that fits the fault, the deciding row and the first step to {@link shortestBlock}. A risky step is shown only with its procedure. */
 export function shortBlock(block: Entry, group: FindingGroup, style: OutputStyle): Entry {
   const { example, cause, recurrence } = group;
   const dated = withDatesIfNeeded(style, instantsOf(example));
@@ -120,6 +121,7 @@ export function shortBlock(block: Entry, group: FindingGroup, style: OutputStyle
     return step.risk ? [] : [{ label: field.label, text: step.words, steps: [step] }];
   });
   const shortest = shortestBlock(block, group);
+  const fitsFault = example.precededBy?.[0]?.fitsFault;
   return {
     ...shortest,
     fields: [
@@ -127,6 +129,7 @@ export function shortBlock(block: Entry, group: FindingGroup, style: OutputStyle
       ...(hasOpenCause(cause) ? fieldsOf('why') : []),
       ...(recurrence ? [] : fieldsOf('when')),
       ...shortest.fields,
+      ...quoteField(t('Before'), fitsFault ? actionQuotes(example, dated).slice(0, 1) : []),
       ...quoteField(t('Evidence'), deciding),
       ...firstStep,
     ],

@@ -64,13 +64,15 @@ export class SharedSteps {
     return isAsked && mayOmit ? [] : [withoutCommand];
   }
 
-  /** Gives a request the command of the earliest one in its ensemble, which also fetches the later logs. */
+  /** Gives a request the command of the earliest one for the same hosts, which also fetches the later logs. */
   #withEarliestCommand(request: Step, ensemble: string | undefined): Step {
     const { incidents, problems } = this.#findings;
     const [first = request] = [...incidents, ...problems.filter(({ undated }) => !undated)]
       .filter((finding) => finding.ensemble === ensemble)
       .sort((a, b) => a.from - b.from)
-      .flatMap(({ cause }) => cause.steps?.filter(({ collectsLogs }) => collectsLogs) ?? []);
+      .flatMap(
+        ({ cause }) => cause.steps?.filter(({ collectsLogs }) => collectsLogs === request.collectsLogs) ?? [],
+      );
     return { ...request, ...(first.command !== undefined && { command: first.command }) };
   }
 }

@@ -1,5 +1,6 @@
 // Lays out the story of a finding, whole or cut to what came before and the deciding rows.
 import { t } from '#translate';
+import { maxLeadMsOf, suddenFaultOf } from '../../diagnosis/onsets.ts';
 import { onlyReads, SLACK_MS } from '../../facts/actions/action.ts';
 import { LEAD_MS } from '../../facts/actions/justBefore.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
@@ -112,10 +113,8 @@ export function beforeQuotes(finding: Finding, style: OutputStyle): Quote[] {
   const actions = actionQuotes(finding, style);
   if (actions.length > 0) return actions;
   const from = startOf(finding);
-  // Without a cause, each unusual line may be the only clue.
-  const isOpen = hasOpenCause(finding.cause);
-  const rows = (finding.unusual ?? []).filter((row) => mayHaveLedTo(finding, row, isOpen));
-  return (isOpen ? rows : rows.slice(0, 1)).flatMap((row) =>
+  const rows = (finding.unusual ?? []).filter((row) => mayHaveLedTo(finding, row));
+  return rows.slice(0, 1).flatMap((row) =>
     row.lines.slice(0, 1).map((line) => {
       const leadMs = from - row.instant;
       const distance = leadMs > SLACK_MS && t('{0} earlier', formatDuration(leadMs));
@@ -126,16 +125,20 @@ export function beforeQuotes(finding: Finding, style: OutputStyle): Quote[] {
   );
 }
 
-/** Leaves out a look, a program's ordinary start, and what the fault itself may have caused. */
-function mayHaveLedTo(finding: Finding, { instant, lines: [line] }: UnusualRow, isOpen: boolean): boolean {
+/** Leaves out a look, what came too early for a sudden fault, and what the fault itself may have caused. */
+function mayHaveLedTo(finding: Finding, { instant, lines: [line] }: UnusualRow): boolean {
   const text = line?.text ?? '';
   const leadMs = startOf(finding) - instant;
   const action = readAction(text);
+  const sudden = suddenFaultOf(finding.cause);
+  const { program } = splitSyslogMessage(text);
+  // The kernel reports a condition that lasts, such as a full table of connections.
+  const isTooEarly = sudden && program !== 'kernel' && leadMs > maxLeadMsOf(sudden) + SLACK_MS;
+  if (isTooEarly) return false;
   if (action && (onlyReads(action) || (action.kind === 'start' && leadMs > LEAD_MS))) return false;
-  if (action || splitSyslogMessage(text).program !== '')
-    return instant <= (finding.beganBy ?? startOf(finding)) + SLACK_MS;
+  if (action || program !== '') return instant <= (finding.beganBy ?? startOf(finding)) + SLACK_MS;
   // An application may notice a fault before the servers' logs show it.
-  return leadMs > (isOpen ? SLACK_MS : LEAD_MS);
+  return hasOpenCause(finding.cause) ? SLACK_MS < leadMs && leadMs <= LEAD_MS : leadMs > LEAD_MS;
 }
 
 /** Quotes the action that came just before most incidents of a recurrence. */

@@ -1,5 +1,7 @@
 import { t } from '#translate';
+import type { Span } from '../../log/instant.ts';
 import type { Report } from '../../protocol/report.ts';
+import type { ClientLane } from '../../protocol/session.ts';
 import type { OutputBlock } from '../render/blocks.ts';
 import type { OutputStyle } from '../render/incidentBlocks.ts';
 
@@ -17,8 +19,7 @@ export function clientSection(
         name,
         disruptions: disruptions.filter(
           ({ from, to, outcome }) =>
-            outcome !== 'expired' ||
-            !clientProblems.some((problem) => problem.from <= to && problem.to >= from),
+            outcome !== 'expired' || !clientProblems.some((problem) => overlaps(problem, { from, to })),
         ),
       };
     })
@@ -31,10 +32,10 @@ export function clientSection(
     { time: time(Math.min(...disruptions.map(({ from }) => from))) },
     String(disruptions.length),
     String(disruptions.filter(({ outcome }) => outcome === 'expired').length),
-    listFirstFew(disruptions.map(({ label, plainLabel = label }) => plainLabel)),
+    listFirstFew(disruptions.map((disruption) => causeOf(disruption, name, { incidents, problems }))),
     listFirstFew(
       incidents
-        .filter((incident) => disruptions.some(({ from, to }) => from <= incident.to && to >= incident.from))
+        .filter((incident) => disruptions.some((disruption) => overlaps(disruption, incident)))
         .map(({ number }) => String(number)),
     ),
   ]);
@@ -47,6 +48,21 @@ export function clientSection(
     t('During incident'),
   ];
   return rows.length === 0 ? [] : [{ heading }, { columns, rows }];
+}
+
+const overlaps = (a: Span, b: Span): boolean => a.from <= b.to && a.to >= b.from;
+
+/** Names the cause of a client's disruption as the report's blocks do: that of its problem, or else of its incident. */
+function causeOf(
+  disruption: ClientLane['disruptions'][number],
+  client: string,
+  { incidents, problems }: Pick<Report, 'incidents' | 'problems'>,
+): string {
+  const hasProblem = problems.some((problem) => problem.subject === client && overlaps(problem, disruption));
+  const incident = incidents.findLast(
+    (other) => overlaps(other, disruption) && other.affectedClients?.some(({ name }) => name === client),
+  );
+  return incident && !hasProblem ? incident.title : (disruption.plainLabel ?? disruption.label);
 }
 
 const disruptionCount = (clients: Report['clients']): number =>

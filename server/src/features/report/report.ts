@@ -3,7 +3,7 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
-import { Omissions } from '../../facts/omissions.ts';
+import { enclosingSpan, Omissions } from '../../facts/omissions.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { hasCommand } from '../../log/commandSecrets.ts';
@@ -63,9 +63,10 @@ export async function buildReport(
   for (const ensembleSnapshot of ensembleSnapshots) {
     const { cluster } = await findIncidents(ensembleSnapshot, control);
     const isOwn = ({ ensemble }: Requested): boolean => ensemble === cluster.ensemble.name;
-    const isRequested = requested ? isOwn(requested) : isOnlyEnsemble || covers(cluster, about);
+    const known = knownSpan(cluster, [...numbered, ...all.problems].filter(isOwn));
+    const isRequested = requested ? isOwn(requested) : isOnlyEnsemble || covers(known, about);
     if (!isRequested) continue;
-    const span = requested ? spanAround(requested) : clipToLogs(about, cluster.span ?? spanOfProblems(all));
+    const span = requested ? spanAround(requested) : clipToLogs(about, known);
     const ownAnswer = isOnlyEnsemble ? all : await incidentsIn(ensembleSnapshot, query, control);
     const ownIncidents = numbered.filter(isOwn);
     const reportOfEnsemble = await ensembleReport(
@@ -175,13 +176,13 @@ async function withStoryRows(report: Report, snapshot: Snapshot, control: TaskCo
   return { ...complete(report), notes: [...report.notes, ...notes] };
 }
 
-const covers = ({ span }: Cluster, { from = -Infinity, to = Infinity }: ReportSubject): boolean =>
+const covers = (span: Interval | undefined, { from = -Infinity, to = Infinity }: ReportSubject): boolean =>
   span !== undefined && span.from <= to && span.to >= from;
 
 /** Leaves a span open where it reaches an end of the servers' logs, because the clients' may go on. */
 const openAtEnds = ({ from, to }: Interval, logs: Interval | undefined): Interval => ({
-  from: from === (logs?.from ?? from) ? instant(-Infinity) : from,
-  to: to === (logs?.to ?? to) ? instant(Infinity) : to,
+  from: from <= (logs?.from ?? from) ? instant(-Infinity) : from,
+  to: to >= (logs?.to ?? to) ? instant(Infinity) : to,
 });
 
 /** Builds the report on one ensemble. */
@@ -281,17 +282,12 @@ function spanAround(finding: Requested): Interval {
   return { from: instant(from - marginMs), to: instant(to + marginMs) };
 }
 
-/**
- * Returns the span of the problems, for a report without a server log. If none has a date, the span is 0 to
- * 0.
- */
-function spanOfProblems({ problems }: IncidentsAnswer): Interval | undefined {
-  const dated = problems.filter(({ undated }) => !undated);
-  if (dated.length === 0) return problems.length > 0 ? { from: instant(0), to: instant(0) } : undefined;
-  return {
-    from: instant(Math.min(...dated.map(({ from }) => from))),
-    to: instant(Math.max(...dated.map(({ to }) => to))),
-  };
+/** Returns the time that the server logs and the findings cover. If findings exist and nothing has a date, it is 0 to 0. */
+function knownSpan({ span }: Cluster, findings: readonly Requested[]): Interval | undefined {
+  const spans = [...(span ? [span] : []), ...findings.filter((finding) => !('undated' in finding))];
+  if (spans.length === 0) return findings.length > 0 ? { from: instant(0), to: instant(0) } : undefined;
+  const { from, to } = enclosingSpan(spans);
+  return { from: instant(from), to: instant(to) };
 }
 
 function clipToLogs(about: ReportSubject, span: Interval | undefined): Interval {

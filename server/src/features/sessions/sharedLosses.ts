@@ -32,16 +32,17 @@ export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occa
     return ((cause.isSymptom || !isOfClients(cause)) && lossOf(disruption)) || disruption;
   });
   const occasions: DiagnosedDisruption[][] = [];
-  let open: { earliest: Loss; members: DiagnosedDisruption[] } | undefined;
+  let open: { earliest: Loss; losses: Loss[]; members: DiagnosedDisruption[] } | undefined;
   for (const [loss, members] of byLoss) {
     const mayBeShared = 'event' in loss && canWitness(loss.client) && areTogether([loss]);
-    if (mayBeShared && open && open.earliest.client !== loss.client && areTogether([open.earliest, loss])) {
+    if (mayBeShared && open && (beganTogether(open.earliest, loss) || isStillFailing(open.losses, loss))) {
+      open.losses.push(loss);
       open.members.push(...members);
       if (loss.event.at < open.earliest.event.at) open.earliest = loss;
       continue;
     }
     occasions.push(members);
-    if (mayBeShared) open = { earliest: loss, members };
+    if (mayBeShared) open = { earliest: loss, losses: [loss], members };
   }
   const weightOf = ({ outcome, cause }: DiagnosedDisruption): number =>
     2 * Number(outcome === 'expired') + Number(!cause.isSymptom);
@@ -55,6 +56,16 @@ export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occa
       : members.map((member) => [member]);
   });
   return withRetries(withExpiriesOfOneTick(joined));
+}
+
+const beganTogether = (earliest: Loss, loss: Loss): boolean =>
+  earliest.client !== loss.client && areTogether([earliest, loss]);
+
+/** Whether a loss came while a client of a recent shared loss still failed at other servers. That fault then went on. */
+function isStillFailing(shared: readonly Loss[], { client, event: { at } }: Loss): boolean {
+  const isFailing = (other: Loss): boolean =>
+    other.client !== client && other.isBeyondServer && at <= other.to && at - other.event.at <= RETRY_MS;
+  return shared.length > 1 && shared.some(isFailing);
 }
 
 /** Joins the sessions without a client's log that expired together and alike. The best explained one comes first. */

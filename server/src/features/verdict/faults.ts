@@ -131,7 +131,8 @@ function faultsOfIncident(incident: Incident, context: FaultContext, isBehind = 
       fsync && fsync.instant < from && Math.abs(fsync.instant - incident.from) < SAME_ACTION_MS;
     const onset = {
       ...onsetOf(
-        isSameStall ? fsync.instant : from,
+        // A server that stayed out lost its role before its own fault showed.
+        isSameStall ? fsync.instant : Math.max(from, incident.from),
         outage,
         lines,
         context.cluster,

@@ -7,12 +7,13 @@ import { stopsZooKeeper } from '../../log/commands.ts';
 import type { Step } from '../../protocol/incidents.ts';
 
 export interface Fit {
-  readonly kind: 'stop' | 'link-down' | 'suspension' | 'setting';
+  readonly kind: 'stop' | 'kill' | 'link-down' | 'suspension' | 'setting';
   /** Shows whether the action is still in effect. */
   readonly command?: string;
 }
 
 const SUSPENDS = /^(?:p?kill|killall) (?:\S{1,40} ){0,3}(?:-(?:s )?(?:SIG)?STOP|-19) /;
+const KILLS = /^(?:p?kill|killall) (?:-(?:s )?(?:(?:SIG)?(?:KILL|TERM)|9|15) )?(?:-f )?[^-\s]/;
 const LIMITS_CPU = /^systemctl (?:\S{1,40} ){0,3}set-property .{0,200}CPUQuota=\d/;
 
 /** Says how an action can cause a fault, if it can. `commandToShowCut` knows the commands that cut its link. */
@@ -23,6 +24,7 @@ export function fitOf(
 ): Fit | undefined {
   if (by === KERNEL)
     return fault === 'link' || fault === 'unknown' ? { kind: 'link-down', command: 'ip -s link' } : undefined;
+  if ((fault === 'stop' || fault === 'kill') && KILLS.test(what)) return { kind: 'kill' };
   if (fault === 'stop') return stopsZooKeeper(what) ? { kind: 'stop' } : undefined;
   if (fault === 'link') {
     const command = commandToShowCut(what);
@@ -33,11 +35,15 @@ export function fitOf(
   return LIMITS_CPU.test(what) ? { kind: 'setting' } : undefined;
 }
 
+/** Whether an action is the end of the process itself, so that nobody has to look for another. */
+export const endsProcess = (fit: Fit | undefined): boolean => fit?.kind === 'stop' || fit?.kind === 'kill';
+
 /** Builds the step that checks an action. `what` is its quoted text, and `where` its hosts. */
 export function checkOf({ kind, command }: Fit, what: string, where: string): Step {
   const texts = {
     stop: () =>
       t('Check whether {0} on {1} was planned. Stop a server only while all others are up.', what, where),
+    kill: () => t('Check whether {0} on {1} hit this process, and whether that was intended.', what, where),
     'link-down': () =>
       t('Check the cable, the network card and the switch port of {0}, whose link went down.', where),
     suspension: () =>

@@ -1,6 +1,6 @@
 // Names the action that came just before a fault. The words state only an order, because a job may coincide.
 import { t } from '#translate';
-import type { SuddenFault } from '../../diagnosis/onsets.ts';
+import { maxLeadMsOf } from '../../diagnosis/onsets.ts';
 import { type Action, SAME_ACTION_MS, SLACK_MS } from '../../facts/actions/action.ts';
 import { type Edit, editBeforeStart } from '../../facts/actions/firstStart.ts';
 import type { HostActions } from '../../facts/actions/hostActions.ts';
@@ -16,14 +16,13 @@ import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import type { Masker } from '../text/masker.ts';
 import type { Fault } from './faults.ts';
-import { checkOf, type Fit, fitOf } from './fittingActions.ts';
+import { checkOf, endsProcess, type Fit, fitOf } from './fittingActions.ts';
 
 /** An action, and the step that checks it if it fits the fault. */
 export interface NamedAction {
   readonly action: PrecedingAction;
   readonly check: Step | undefined;
-  /** Set if the command itself says that it stops ZooKeeper, so that nobody has to look for another. */
-  readonly isStop?: boolean;
+  readonly fit?: Fit | undefined;
 }
 
 interface Candidate {
@@ -37,13 +36,6 @@ const MAX_TEXT_LENGTH = 400;
 const MAX_NAMED_HOSTS = 4;
 /** A shorter time would read as `0 s`. */
 const MIN_LEAD_MS = 50;
-/**
- * What cuts a link or stops a process does so at once. Most earlier actions are coincidences: in the lab's stories,
- * a bound of 10 s names five times as many harmless commands.
- */
-const MAX_LEAD_MS = 2 * SECOND_MS;
-/** A job needs time to fill a heap or to saturate a disk. */
-const BUILDS_UP: ReadonlySet<SuddenFault> = new Set(['pause', 'disk']);
 
 /**
  * Finds what came just before some faults. An action that ran on several hosts at once is named once. One that fits
@@ -69,7 +61,7 @@ export function nameActions(
     });
     const fitting = [...linksDownAt(fault.onset, actions), ...actionsAt(fault.onset, actions)]
       .map(withFit)
-      .find(({ action, fit }) => fit && fit.kind !== 'stop' && !action.isEcho);
+      .find(({ action, fit }) => fit && !endsProcess(fit) && !action.isEcho);
     const unusual = actionJustBefore(fault.onset, actions, troubles, fault.names).map(withFit);
     return fitting && !unusual.some(({ action }) => action === fitting.action) ? [fitting] : unusual;
   });
@@ -97,8 +89,9 @@ export function nameActions(
     const where = formatNameList(hosts, MAX_NAMED_HOSTS);
     const { onset, sudden, otherServer } = first.fault;
     const { fit } = first;
-    const isDistant = onset.from - latestTimeOf(first.action) > MAX_LEAD_MS && !BUILDS_UP.has(sudden);
-    if (isDistant && !fit) return [];
+    const isDistant = onset.from - latestTimeOf(first.action) > maxLeadMsOf(sudden);
+    // A kill does not say whom it hit, so only its time ties it to the fault.
+    if (isDistant && (!fit || fit.kind === 'kill')) return [];
     // A rolling restart runs one command on each host in turn, which takes one check.
     const everywhere = found
       .filter(({ action }) => action.what === first.action.what)
@@ -111,9 +104,15 @@ export function nameActions(
     );
     return [
       {
-        action: { form: 'just-before', words, hosts, lines: all.map(lineOfAction) },
+        action: {
+          form: 'just-before',
+          words,
+          hosts,
+          lines: all.map(lineOfAction),
+          ...(fit && { fitsFault: true }),
+        },
         check: fit && checkOf(fit, what, formatNameList([...new Set(everywhere)].sort(), MAX_NAMED_HOSTS)),
-        isStop: fit?.kind === 'stop',
+        fit,
       },
     ];
   });

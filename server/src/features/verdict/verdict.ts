@@ -36,7 +36,7 @@ import { toProtocolIncident } from '../incidents/protocolIncident.ts';
 import { isWorthNaming, withClientName } from '../sessions/clientFailures.ts';
 import { maskerOf } from '../text/masker.ts';
 import { clientIn, type Fault, faultsOf, troublesOf } from './faults.ts';
-import { withChecksFirst } from './fittingActions.ts';
+import { endsProcess, withChecksFirst } from './fittingActions.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
 import { nameReport } from './precedingReports.ts';
 import { mayHaveFrozenToo } from './signsOfLife.ts';
@@ -269,9 +269,9 @@ function withChecks(
     const rest = all.filter(({ asksWhatRan, linkToUnusual }) => !asksWhatRan || linkToUnusual);
     return quiet && rest.length < all.length ? withSteps([{ words: quiet }, ...rest]) : cause;
   }
-  const isAnswered = named.every(({ isStop }) => isStop);
-  const kept = all.filter(
-    ({ asksWhatRan, linkToUnusual }) => !(asksWhatRan && (isAnswered || linkToUnusual)),
+  const isAnswered = named.every(({ fit }) => endsProcess(fit));
+  const kept = all.filter(({ asksWhatRan, linkToUnusual, collectsLogs }) =>
+    isAnswered ? !asksWhatRan && !collectsLogs : !(asksWhatRan && linkToUnusual),
   );
   const checks = [...new Map(named.flatMap(({ check }) => (check ? [[check.words, check]] : []))).values()];
   const position =

@@ -27,7 +27,11 @@ export function serverLogStep(
     return t(
       "The servers' logs have no line from that time. Check whether ZooKeeper was running then, and whether a log file is missing.",
     );
-  if (servers.length < size) return askForLogs(t("Add the other servers' logs of the same time."));
+  if (servers.length < size)
+    return askForLogs({
+      text: t("Add the other servers' logs of the same time."),
+      logsOf: cluster.members.filter(({ logs }) => logs.length === 0),
+    });
   return runsInKubernetes(cluster) ||
     servers.every((server) => server.container ?? hasSystemLog(server, cluster))
     ? undefined

@@ -1,11 +1,12 @@
 import { t } from '#translate';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
-import { type ServerStep, serverSteps, stepLines } from '../../../facts/clocks/serverSteps.ts';
+import { type ServerStep, serverSteps, signedSpan, stepLines } from '../../../facts/clocks/serverSteps.ts';
+import { stepsBackOf } from '../../../facts/clocks/steppedClocks.ts';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { lastFullBanner, propertyIn } from '../../../facts/setup/banners.ts';
-import type { Instant } from '../../../log/instant.ts';
+import { type Instant, instant, type Span } from '../../../log/instant.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
@@ -32,13 +33,14 @@ export const clockStep: Rule = {
       const last = steps.at(-1);
       if (!first || !last) continue;
       const name = serverName(server);
+      const from = await timeOf(first, server);
       // A step larger than the server's timeout cannot be network delay, because the leader would have
       // dropped a follower that lagged so much.
       const isProven = first.source !== 'uptime' && Math.abs(first.byMs) > server.timeoutMs;
       problems.push({
         certainty: isProven ? 'proven' : 'likely',
         servers: [server],
-        label: t('Clock step'),
+        label: `${t('Clock step')} ${signedSpan(first.byMs)}`,
         sentences: [stepSentence(first, name), effectSentence(first)],
         fix: () => [
           t(
@@ -48,8 +50,8 @@ export const clockStep: Rule = {
           verifyLogsAreClean(),
         ],
         evidence: await evidenceOf(first, cluster),
-        from: timeOf(first),
-        to: timeOf(last) > timeOf(first) ? timeOf(last) : timeOf(first),
+        from,
+        to: instant(Math.max(from, await timeOf(last, server))),
         count: steps.length,
       });
     }
@@ -73,8 +75,12 @@ async function withoutSleep(
 }
 
 /** Returns the time of the last record before a step, with the clock correction applied. */
-function timeOf(step: ServerStep): Instant {
-  if (step.source === 'uptime') return step.after;
+async function timeOf(step: ServerStep, server: Server): Promise<Instant> {
+  if (step.source === 'uptime') {
+    // A server log has more lines than a GC log, and so brackets the step more closely.
+    const isSame = ({ to }: Span): boolean => step.after <= to && to <= step.before - step.byMs;
+    return instant((await stepsBackOf(server)).find(isSame)?.to ?? step.after);
+  }
   const { clock, after } = step;
   return clock.toInstant((clock.uncorrected ?? clock).toStamp(after));
 }

@@ -12,6 +12,7 @@ import {
   trafficOf,
 } from '../../../facts/links/traffic/traffic.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
+import { formatServerList } from '../../../facts/names.ts';
 import { isInOwnLog, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
@@ -102,7 +103,15 @@ function cameBackAtOnce({ servers: { leader }, trouble }: LostLink): boolean {
 }
 
 /** The `verbPhraseForAll` that network rules share, so that their servers are named in one sentence. */
-export const cutOffFromLeader = (): string => t('were cut off from the leader');
+export function cutOffFromLeader(findings: readonly Finding[]): string {
+  const sides = findings[0]?.sides;
+  const isOneSide = findings.every(({ servers }) =>
+    servers.every((server) => sides?.cutOff.includes(server)),
+  );
+  return sides && isOneSide
+    ? t('were cut off from {0}', formatServerList(sides.quorum))
+    : t('were cut off from the leader');
+}
 
 /** The same for guesses, which must not claim a cut link. */
 export const lostContactWithLeader = (): string => t('lost contact with the leader');

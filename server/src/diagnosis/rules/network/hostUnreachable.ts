@@ -15,7 +15,9 @@ export const hostUnreachable: Rule = {
     title: 'A host became unreachable',
     evidence:
       'The [traffic](traffic.md) shows that the host stopped acknowledging packets, and nothing shows whether it kept running.',
-    fix: 'Check the uptime of the host, and the state of its network link.',
+    lookalike:
+      'A firewall or switch that drops the packets in one direction. Only data from both ends shows that.',
+    fix: 'Check the uptime of the host, its firewall, and the state of its network link.',
   },
   async whyDown(outage, cluster) {
     const link = await findMeasuredLink(outage, cluster);
@@ -53,14 +55,16 @@ function describeHost(server: Server, { way, evidence }: MeasuredLink, peers: re
     certainty: 'proven',
     servers: [server],
     label: t('Unreachable'),
-    verbPhrase: way.mayBeLate
-      ? t('became unreachable from {0}', formatServerList(peers))
-      : t('became unreachable from {0} (its network link or host was down)', formatServerList(peers)),
+    verbPhrase: t('became unreachable from {0}', formatServerList(peers)),
+    // From one end, a drop in one direction looks the same as a host that is down.
+    ...(!way.mayBeLate && {
+      detail: t('Its host or link was down, or something dropped the packets in one direction or both.'),
+    }),
     verbPhraseForAll: cutOffFromLeader,
     fix: () =>
       checkKernelLog(
         t(
-          'Check the uptime of the host of {0}, and its system log for a network link that went down.',
+          'Check the uptime and the firewall of the host of {0}, and its system log for a network link that went down.',
           serverName(server),
         ),
         [server],

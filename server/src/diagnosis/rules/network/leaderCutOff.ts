@@ -1,15 +1,17 @@
 import { t } from '#translate';
 import { capturePackets } from '../../../advice/collect.ts';
 import type { Advice } from '../../../advice/step.ts';
-import { isVoter, type Server, troublesBetween } from '../../../facts/cluster.ts';
+import { type Cluster, isVoter, type Server, troublesBetween } from '../../../facts/cluster.ts';
+import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
+import { findSides, type Sides } from '../../../facts/links/sides.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
-import { serverName } from '../../../facts/names.ts';
+import { formatServerList, serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
 import { silencesOf } from '../../../facts/pauses/serverPauses.ts';
 import { isQuorum } from '../../../facts/quorum.ts';
 import { type Instant, type Interval, shift } from '../../../log/instant.ts';
 import { certaintyIf } from '../../certainty.ts';
-import type { Rule } from '../../rule.ts';
+import type { DiagnosedOutage, Finding, Rule, SharedFinding } from '../../rule.ts';
 import { cutOffFromLeader, lostContactWithLeader, keptRunning } from './brokenLink.ts';
 import { connectionReset } from './reset.ts';
 
@@ -19,7 +21,8 @@ export const leaderCutOff: Rule = {
   lacksRootCause: true,
   doc: {
     title: 'The leader was cut off',
-    evidence: 'A majority of the servers and their leader timed out waiting for each other at the same time.',
+    evidence:
+      'A majority of the servers timed out waiting for their leader, which kept running and timed out too. Followers that still exchanged votes with it, and stayed out with it, are named as its side.',
     lookalike:
       'All servers freezing together, as on a shared host. That remains possible if none logged anything during the timeout.',
     fix: "Check the network link and the firewall of the leader's host.",
@@ -56,11 +59,11 @@ export const leaderCutOff: Rule = {
         server !== leader?.server &&
         isVoter(server),
     );
-    // Only the leader's log shows followers that have no log.
-    const timedOut = outages.filter(
-      (outage) => isVoter(outage.server) && peerReportOf(outage)?.how === 'silence',
-    );
     if (!leader || !cutOff[0]) return undefined;
+    const firstAt = cutOff[0].from;
+    const timedOut = outages.filter(
+      (outage) => isVoter(outage.server) && hasTimedOut(outage, leader.server, firstAt, cluster),
+    );
     const lost = new Set([
       ...[...cutOff, ...timedOut].map(({ server }) => server),
       ...timedOutAround(
@@ -79,10 +82,11 @@ export const leaderCutOff: Rule = {
     const mayAllHaveFrozen =
       !provenCause && (await areAllSilent(cluster.servers, { from: since, to: timedOutAt }));
     const hasOwnLabel = leader.cause.kind === 'network' && !leader.cause.guess;
-    return {
+    const certainty = certaintyIf({ proven: Boolean(provenCause), likely: !mayAllHaveFrozen });
+    const finding: SharedFinding = {
       outage: leader,
       effects: outages.filter((outage) => outage.cause.kind === 'network' || timedOut.includes(outage)),
-      certainty: certaintyIf({ proven: Boolean(provenCause), likely: !mayAllHaveFrozen }),
+      certainty,
       servers: [leader.server],
       guess: {
         label: t('Timeout'),
@@ -105,8 +109,47 @@ export const leaderCutOff: Rule = {
       evidence: [leader.cause.evidence[0], provenCause?.evidence[0]],
       since,
     };
+    const sides = certainty === 'possible' ? undefined : await findSides(leader, cluster);
+    return sides ? withSides(finding, sides, outages, provenCause) : finding;
   },
 };
+
+/** Whether a follower timed out on a leader at about one time, or was dropped for a timeout and has no log. */
+function hasTimedOut(outage: DiagnosedOutage, leader: Server, at: Instant, cluster: Cluster): boolean {
+  if (peerReportOf(outage)?.how === 'silence') return true;
+  const link = leaderLinkOf(outage, cluster);
+  const isNear = Math.abs(outage.from - at) <= 2 * leader.timeoutMs;
+  return !outage.isOwnFault && link.leader === leader && link.lost?.category === 'leader-silence' && isNear;
+}
+
+/** Blames the link between the sides, and not the leader's, if some followers stayed with the leader. */
+function withSides(
+  finding: SharedFinding,
+  sides: Sides,
+  outages: readonly DiagnosedOutage[],
+  provenCause: Finding | undefined,
+): SharedFinding {
+  const { outage: leader, effects: _effects, since: _since, ...ofLeader } = finding;
+  const others = formatServerList(sides.quorum);
+  const ofSide: Finding = {
+    ...ofLeader,
+    sides,
+    servers: sides.cutOff,
+    verbPhrase: t('was cut off from {0}', others),
+    text: t('{0} were cut off from {1}', formatServerList(sides.cutOff), others),
+    fix: (deployment) =>
+      !provenCause && capturePackets(deployment, [leader.server, ...sides.quorum.slice(0, 1)]),
+  };
+  const followers = outages.filter(
+    ({ server, isOwnFault, cause }) =>
+      server !== leader.server && sides.cutOff.includes(server) && (!isOwnFault || cause.kind === 'network'),
+  );
+  return {
+    ...finding,
+    ...ofSide,
+    joined: new Map(followers.map((outage) => [outage, { ...ofSide, evidence: outage.cause.evidence }])),
+  };
+}
 
 const observed = (): string => t('lost contact with its followers (both sides timed out)');
 

@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import { sentences, type Steps } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { findSides } from '../../../facts/links/sides.ts';
 import { isBroken, lacksPackets } from '../../../facts/links/traffic/direction.ts';
 import { DROP_FIELDS } from '../../../facts/links/traffic/readSamples.ts';
 import type { Direction } from '../../../facts/links/traffic/traffic.ts';
@@ -40,6 +41,7 @@ export async function findMeasuredLoss(
     certainty: 'proven',
     servers: [outage.server],
     verbPhraseForAll: cutOffFromLeader,
+    sides: await findSides(outage, cluster),
     text: way.mayBeLate
       ? t('packet loss or delay between {0} and {1}', ...names)
       : t('packet loss between {0} and {1}', ...names),

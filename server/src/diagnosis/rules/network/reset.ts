@@ -8,13 +8,16 @@ import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { earlierResetOf } from '../../../facts/links/traffic/lostLink.ts';
-import { messagesOf } from '../../../facts/messages/messages.ts';
+import { type LogMessage, loggedText } from '../../../facts/messages/logMessage.ts';
+import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { failedWith } from '../../../facts/messages/stackTrace.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
+import { NEAR_MS } from '../../../facts/outages/failures.ts';
 import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import { filterByPattern } from '../../../facts/peers/joinLog.ts';
+import { filterByKind, filterByPattern } from '../../../facts/peers/joinLog.ts';
 import { shift } from '../../../log/instant.ts';
+import { only } from '../../../log/listsBy.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
@@ -22,12 +25,12 @@ import { findMeasuredLink, keptRunning, lostContactWithLeader, type MeasuredLink
 import { withWayBack } from './linkSteps.ts';
 
 /** Whether the host's own kernel closed the connection, as it does for `ss --kill` or a network agent. */
-const wasAborted = ({ text }: TroubleMessage): boolean =>
-  /connection abort|connection was aborted/.test(withEnglishErrors(text));
+const wasAborted = (message: LogMessage): boolean =>
+  /connection abort|connection was aborted/.test(withEnglishErrors(loggedText(message)));
 
 const { reset: resetByPeer, brokenPipe, closed, closedLocally } = NETWORK_FAILURES;
 
-const wasReset = (trouble: TroubleMessage): boolean => failedWith(trouble, resetByPeer, brokenPipe);
+const wasReset = (message: LogMessage): boolean => failedWith(message, resetByPeer, brokenPipe);
 
 /** Only one thread sees a reset. The others find the socket closed within this time, in ms. */
 const SAME_RESET_MS = 100;
@@ -42,6 +45,17 @@ async function findResetLine(lost: TroubleMessage, server: Server): Promise<Line
     /during packet send|from thread : Follower/,
   );
   return writes.find((write) => failedWith(write, resetByPeer));
+}
+
+/**
+ * Finds the reset that a leader got while it wrote to a learner. Its reading thread then logs no error. The line has
+ * the learner's address only up to 3.6, so it must be the only one of its time.
+ */
+async function findFailedWrite(lost: TroubleMessage, leader: Server): Promise<Message | undefined> {
+  const span = { from: shift(lost.at, -NEAR_MS), to: shift(lost.at, NEAR_MS) };
+  const lines = await messagesOf(leader, ['learner-write-failed', 'learner-goodbye'], span);
+  const write = only(filterByKind(lines, 'learner-write-failed'));
+  return filterByKind(lines, 'learner-goodbye').length <= 1 ? write : undefined;
 }
 
 export const connectionReset: Rule = {
@@ -68,12 +82,14 @@ export const connectionReset: Rule = {
     }
     const oneSided = await findOneSidedReset(outage, cluster);
     if (oneSided) return oneSided;
-    if (!leader || !lost || !leaderError || leaderTimeout) return undefined;
-    const reset = wasReset(leaderError) && (await findResetLine(lost, server));
+    if (!leader || !lost || leaderTimeout) return undefined;
+    const leaderReset = leaderError ?? (wasReset(lost) ? await findFailedWrite(lost, leader) : undefined);
+    if (!leaderReset || !wasReset(leaderReset)) return undefined;
+    const reset = await findResetLine(lost, server);
     if (!reset || !(await keptRunning(outage, cluster))) return undefined;
     const name = serverName(server);
     const leaderName = serverName(leader);
-    const abortingLeader = wasAborted(leaderError) ? leaderName : undefined;
+    const abortingLeader = wasAborted(leaderReset) ? leaderName : undefined;
     const abortingHost = wasAborted(lost) ? name : abortingLeader;
     return {
       certainty: 'likely',
@@ -98,7 +114,7 @@ export const connectionReset: Rule = {
       ],
       evidence: [
         asEvidence(reset, t('the connection was reset on {0}', name)),
-        asEvidence(leaderError, t('the connection was reset on {0}', leaderName)),
+        asEvidence(leaderReset, t('the connection was reset on {0}', leaderName)),
       ],
     };
   },

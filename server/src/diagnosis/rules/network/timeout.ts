@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import { capturePackets, enablePauseMonitor } from '../../../advice/collect.ts';
+import { findSides } from '../../../facts/links/sides.ts';
 import { votesAfterLoss } from '../../../facts/links/votes.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
@@ -60,6 +61,7 @@ export const networkTimeout: Rule = {
         ? t('was cut off from the quorum port of {0} (votes still passed)', leader)
         : t('was cut off from {0} (both sides timed out)', leader),
       verbPhraseForAll: cutOffFromLeader,
+      sides: await findSides(outage, cluster),
       text: t('{0} and {1} timed out waiting for each other', name, leader),
       fix: (deployment) => [
         t('Check firewalls and the network between {0} and {1}.', name, leader),

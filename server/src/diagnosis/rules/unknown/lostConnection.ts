@@ -3,7 +3,7 @@ import { enablePauseMonitor, recordNextTime } from '../../../advice/collect.ts';
 import { askForLogs, sentences } from '../../../advice/step.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { exceptionTexts, readException } from '../../../zookeeper/exceptions/readException.ts';
-import { askForFiles, isLogUncollected } from '../../../facts/attachments/missingFiles.ts';
+import { askForFiles, type FileRequest, isLogUncollected } from '../../../facts/attachments/missingFiles.ts';
 import { type Cluster, isAnonymous, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import {
@@ -49,7 +49,7 @@ export const lostConnection: Rule = {
       return t('disconnected from the leader ({0})', reason);
     };
     const verbPhrase = describeLoss();
-    const missingLogsText = (): string | undefined => {
+    const missingLogs = (): string | FileRequest | undefined => {
       if (involved.length > 1 && involved.some(({ isUnnamed, myid }) => isUnnamed && myid === undefined))
         return t('Add the complete server logs and the GC logs of both ends for that time.');
       if (cluster.coverage.isSparse && !isLeader && !peers.some(isOtherEnd))
@@ -67,7 +67,7 @@ export const lostConnection: Rule = {
       ...(detail && { detail }),
       fix: (deployment) => [
         check,
-        askForLogs(missingLogsText()),
+        askForLogs(missingLogs()),
         !isLogUncollected(involved, outage, cluster) && enablePauseMonitor(deployment, involved),
         recordNextTime(deployment, involved),
       ],
