@@ -31,6 +31,8 @@ describe('a TCP connection looked up around a given time', () => {
       assert.deepEqual(retransmissionSteps(answer), [`10.255.0.143:2888 +1 at ${FIRST_SECOND + 1}`]);
       const [sampledSide] = answer.connections[0]!.sides.filter(({ samples }) => samples.length > 0);
       assert.equal(sampledSide?.samples.at(-1)?.values.state, 'ESTABLISHED');
+      const line = (text + nextSecond(text)).split('\n')[sampledSide.retransmitted[0]!.line];
+      assert.match(line!, /RetransTotal/);
     });
   }
 
@@ -99,10 +101,5 @@ describe('a TCP connection looked up around a given time', () => {
     );
     const answer = await connectionsAt([uri], { end: learner }, FIRST_SECOND + 2);
     assert.deepEqual(retransmissionSteps(answer), [`10.255.0.143:2888 +2 at ${FIRST_SECOND + 2}`]);
-    const sides = answer.connections.flatMap((connection) => connection.sides);
-    assert.deepEqual(
-      sides.flatMap(({ counterResets }) => counterResets),
-      [1000 * (FIRST_SECOND + 1)],
-    );
   });
 });

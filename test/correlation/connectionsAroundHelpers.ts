@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import {
   type ConnectionsAround,
   connectionsAround,
+  connectionWindowAround,
 } from '../../server/src/correlation/connections/connectionsAround.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
@@ -22,7 +23,8 @@ export async function connectionsAt(
   const logs = files.filter(isLog);
   assert.equal(logs.length, uris.length, 'all are logs');
   const clocks = await clocksOf(logs, { ...DEFAULT_SETTINGS, ...settings });
-  return connectionsAround(logs, clocks, { ...query, at: instant(1000 * second) });
+  const at = instant(1000 * second);
+  return connectionsAround(logs, clocks, { ...query, at, window: connectionWindowAround(at) });
 }
 
 /**

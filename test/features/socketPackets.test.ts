@@ -37,12 +37,11 @@ async function editor(): Promise<TestEditor> {
 describe('an endpoint in a server log', () => {
   it('shows from a capture which side stopped sending, whose kernel sent ACKs, and who closed', async () => {
     const text = await (await editor()).hover('zk-5/zookeeper.log', 0, LEARNER);
-    const rows = text.split('\n').filter((row) => /^(?:Packets|Closed|Captured|Connection)/.test(row));
-    assert.deepEqual(rows, [
-      `Packets from ${LEARNER} | last data 6.028 s earlier, at 08:50:09.070 +08:00 · TCP ACKs since then: 2 (1 with zero window) · next data 7.02 s later`,
-      'Packets from 10.0.0.5:2888 | last data 4.028 s earlier, at 08:50:11.070 +08:00 · no data captured in the next 10 s · 1 retransmitted',
-      'Closed | by 10.0.0.5:2888 (RST at 08:50:22.118 +08:00)',
-      'Captured in | zk-5/trace.txt',
+    assert.deepEqual(text.split('\n').slice(1, 5), [
+      'server 5 → the follower | 1 TCP retransmission · last data at 08:50:11.070 · zero window at 08:50:11.110',
+      'Retransmitted | at 08:50:11.570',
+      'the follower → server 5 | last data at 08:50:09.070 · only ACKs until 08:50:11.110',
+      'Closed by | server 5: RST at 08:50:22.118',
     ]);
   });
 
@@ -51,8 +50,11 @@ describe('an endpoint in a server log', () => {
     assert.match(text, /Copy filter for packet 4/);
   });
 
-  it('is found in packet captures by Find All References', async () => {
+  it('has no ordinary packets among its references but the first of each end', async () => {
     const found = await (await editor()).references('zk-5/zookeeper.log', 0, LEARNER);
-    assert.equal(found.filter((location) => location.startsWith('zk-5/trace.txt')).length, 9);
+    assert.deepEqual(
+      found.filter((location) => location.startsWith('zk-5/trace.txt')),
+      [0, 1, 5, 6, 8].map((line) => `zk-5/trace.txt:${line}`),
+    );
   });
 });

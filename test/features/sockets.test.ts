@@ -86,39 +86,36 @@ function twoServers(): Record<string, string> {
 }
 
 describe('an endpoint (address and port) in a log', () => {
-  it('has a hover with the state and retransmissions of both ends', async () => {
+  it('has a hover with the queues and retransmissions of both ends', async () => {
     const { hover } = await editor(twoServers());
     const text = await hover('node9/zookeeper.log', 4, '10.255.0.141');
-    assert.match(text, /^Leader's handler for one learner · 2 TCP retransmissions\n/);
-    assert.match(text, /10\.255\.0\.141:42652 ↔ 10\.255\.0\.143:2888/);
-    assert.match(
-      text,
-      /At 10\.255\.0\.143 \| ESTABLISHED · rto 0\.408 s · cwnd 1 · 96 bytes unacknowledged, at 17:55:44/,
-    );
-    assert.match(text, /2 segments \(487 → 489\): 17:55:24–17:55:25 \+1, 17:55:41–17:55:42 \+1/);
-    assert.match(text, /No samples \| 17:54:45–17:55:19, 17:55:35–17:55:39, 17:55:45–17:55:54\n/);
-    assert.match(text, /At 10\.255\.0\.141 \| ESTABLISHED.*at 17:55:44/);
-    assert.match(text, /Retransmitted \| 0 in every sample \(none, or not reported\)/);
+    assert.deepEqual(text.split('\n').slice(0, -1), [
+      "Server 8's connection to the leader · 17:51:50 to 17:55:44",
+      'the leader → server 8 | 2 TCP retransmissions · 96 bytes unacknowledged',
+      'Retransmitted | at 17:55:25, then after 17 s',
+      'server 8 → the leader | RetransTotal 0 in all 3 samples · 96 bytes unacknowledged',
+      'Logged | the leader lost the connection at 17:55:44.304',
+    ]);
     assert.doesNotMatch(text, /no (?:TCP )?retransmissions/i);
   });
 
   it("has a hover with the leader's end in the follower's tcpmon export too", async () => {
     const { hover } = await editor(twoServers());
     const text = await hover('node8/tcpmon.txt', 0, 'LocalAddr');
-    assert.match(text, /Local address 10\.255\.0\.141:42652/);
-    assert.match(text, /At 10\.255\.0\.143 \| ESTABLISHED.*at 17:55:43/);
+    assert.match(text, /^Server 8's connection to the leader · 17:51:50 to 17:55:44 · times in \+08:00\n/);
+    assert.match(text, /the leader → server 8 \| 2 TCP retransmissions/);
   });
 
   it('says when no export covers the time or has the connection', async () => {
     const { hover } = await editor(twoServers());
     assert.match(
       await hover('node9/zookeeper.log', 0, LEARNER_END),
-      /Connection \| no tcpmon export covers 08:59:00 to 09:00:10 \+08:00/,
+      /Connection \| no tcpmon export covers 08:59:00 to 09:00:10$/m,
     );
     const files = twoServers();
     files['node9/zookeeper.log']! += goodbye('2023-10-26T17:55:44,400', '10.255.0.141:50000');
     const other = await (await editor(files)).hover('node9/zookeeper.log', 5, '10.255.0.141');
-    assert.match(other, /not found in .*node9\/tcpmon\.txt from 17:54:44 to 17:55:54 \+08:00/);
+    assert.match(other, /not found in .*node9\/tcpmon\.txt from 17:54:44 to 17:55:54$/m);
     assert.match(other, /ss -4, which omits/);
     const alone = await editor({ 'zookeeper.log': goodbye('2023-10-26T17:55:44,304', LEARNER_END) });
     assert.match(
@@ -153,14 +150,21 @@ describe('an endpoint (address and port) in a log', () => {
     ]);
   });
 
-  it('is found wherever a plain search finds it, and highlighted in its own log', async () => {
+  it('has its story as its references, and is highlighted wherever its own log has it', async () => {
     const files = twoServers();
     const { references, client, folder } = await editor(files);
-    // A Wireshark row has the port and the address in separate columns.
-    const expected = ['notes.txt:0', ...plainSearch(files, '10.255.0.141', 42652)].sort();
+    // The first sample of each end, two retransmissions and a change of state. The port was also used a day earlier.
+    const samples = [
+      'node8/tcpmon.txt:0',
+      'node8/tcpmon.txt:10',
+      'node9/tcpmon.txt:125',
+      'node9/tcpmon.txt:2',
+      'node9/tcpmon.txt:41',
+    ];
+    const expected = [...samples, 'node9/zookeeper.log:2', 'node9/zookeeper.log:4', 'notes.txt:0'];
     assert.deepEqual(await references('node9/zookeeper.log', 4, LEARNER_END), expected);
     assert.deepEqual(await references('node8/tcpmon.txt', 0, 'LocalAddr'), expected);
-    assert.ok(expected.some((location) => location.startsWith('node8/tcpmon')) && expected.length > 100);
+    assert.deepEqual(await references('node9/tcpmon.txt', 2, 'LocalAddr'), expected);
     const marked = await client.connection.sendRequest<DocumentHighlight[]>(
       'textDocument/documentHighlight',
       {
@@ -168,7 +172,9 @@ describe('an endpoint (address and port) in a log', () => {
         position: { line: 4, character: 70 },
       },
     );
-    const inLog = expected.filter((location) => location.startsWith('node9/zookeeper.log'));
+    const inLog = plainSearch(files, '10.255.0.141', 42652).filter((location) =>
+      location.startsWith('node9/zookeeper.log'),
+    );
     assert.deepEqual(
       [...new Set(marked.map(({ range }) => `node9/zookeeper.log:${range.start.line}`))],
       inLog,
@@ -194,7 +200,7 @@ describe('an endpoint (address and port) in a log', () => {
       files['node9/tcpmon.txt']! += tcp(leader, '::ffff:10.255.0.97:51000', at, established(3));
     const text = await (await editor(files)).hover('node9/zookeeper.log', 5, '10.255.0.143:2888');
     assert.match(text, /Connections \| 2 recorded from/);
-    assert.match(text, /From 10\.255\.0\.143:2888 \| to 10\.255\.0\.141:42652: 2 segments/);
+    assert.match(text, /From 10\.255\.0\.143:2888 \| to 10\.255\.0\.141:42652: 2 TCP retransmissions/);
     assert.doesNotMatch(text, /10\.255\.0\.97/, 'the connection without retransmissions is omitted');
   });
 });

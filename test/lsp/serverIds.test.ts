@@ -17,7 +17,7 @@ describe('a server is named by its id', () => {
     const { pivot } = (await client.execute('logLens.correlate', correlate)) as Correlation;
     assert.equal(pivot.text, '******* GOODBYE /10.255.0.141:41168 ********');
     assert.equal(pivot.named, '******* GOODBYE /10.255.0.141:41168 (server 8) ********');
-    assert.match(await hover(LEADER, GOODBYE, '10.255.0.141'), /^Belongs to \| server 8$/m);
+    assert.match(await hover(LEADER, GOODBYE, '10.255.0.141'), /^Server 8's connection to the leader/);
     const cursor: CursorAnswer = await client.connection.sendRequest('logLens/cursor', {
       uri,
       line: GOODBYE,

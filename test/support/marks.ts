@@ -11,7 +11,7 @@ import { LogFolder } from './logFolder.ts';
 import { createWorkspace } from './workspace.ts';
 
 /** Gives a short line another thread than `main`, which is written as `<thread> ` before its message. */
-const withThreads = (files: Files): Files =>
+export const withThreads = (files: Files): Files =>
   Object.fromEntries(
     Object.entries(files).map(([name, text]) => [
       name,

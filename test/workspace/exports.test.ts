@@ -237,7 +237,7 @@ describe('a log with its newest line first', () => {
     assert.match(pivot.uri ?? '', /zookeeper\.log%21\/zookeeper\.log$/);
     assert.deepEqual([pivot.line, pivot.member?.role], [inOrder.findIndex(isGoodbye), 'leading']);
     assert.ok(logs.length > 0 && logs.every(({ node }) => node !== 'node9'), 'its own server is not listed');
-    assert.match(await hover(name, position.line, '10.255.0.141'), /^Belongs to \| server 8$/m);
+    assert.match(await hover(name, position.line, '10.255.0.141'), /^Server 8's connection to the leader/);
     const cursor: CursorAnswer = await client.connection.sendRequest('logLens/cursor', position);
     assert.equal(cursor.member?.role, 'leading');
     const params = { uri: position.uri, fromLine: position.line, limit: 1 };

@@ -8,16 +8,10 @@ export interface ConnectionValues {
   readonly state?: string;
   /** Segments retransmitted since the connection began. 0 may mean "not reported". */
   readonly retransmitted?: number;
-  readonly rtoMs?: number;
-  readonly rttMs?: number;
-  /** Congestion window in segments. */
-  readonly cwnd?: number;
   /** Bytes that were written and that the peer has not acknowledged. */
   readonly unackedBytes?: number;
   /** Bytes that were received and that the process has not read. */
   readonly unreadBytes?: number;
-  /** The time since data last arrived from the peer. */
-  readonly lastReceivedMs?: number;
 }
 
 /** The measurements of a socket in one second, from one line. */
@@ -54,24 +48,21 @@ export interface TcpSegment {
   readonly hasZeroWindow: boolean;
   /** Whether it is a retransmission. */
   readonly isRetransmission: boolean;
+  /** Whether it has the SYN flag. */
+  readonly opens: boolean;
   /** How it ends the connection, if it does. */
   readonly ends: 'FIN' | 'RST' | undefined;
 }
 
 /** A TCP segment with the numbers that its printed line leaves out. */
-export interface WirePacket {
-  readonly from: string;
-  readonly to: string;
+export interface WirePacket extends TcpSegment {
   /** In ms since 1970. */
   readonly at: number;
   readonly line: number;
   readonly sequence: number;
-  readonly bytes: number;
   readonly ack: number | undefined;
   readonly ipId: number;
-  readonly hasZeroWindow: boolean;
   readonly isPing: boolean;
-  readonly ends: 'FIN' | 'RST' | undefined;
 }
 
 /** Returns how far sequence number `a` is ahead of `b`, allowing for wraparound at 2^32. */

@@ -2,7 +2,7 @@ import type { TcpSegment } from './connection.ts';
 import { isQuorumPort, portOf } from './ports.ts';
 
 /** A segment with its time, in ms since 1970. */
-export interface TimedSegment extends TcpSegment {
+export interface TimedSegment extends Omit<TcpSegment, 'opens'> {
   readonly at: number;
 }
 

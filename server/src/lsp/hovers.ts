@@ -13,7 +13,7 @@ import type { HoverContext } from '../features/hover/context.ts';
 import { hover, zoneIndependentHover } from '../features/hover/hover.ts';
 import { queryOtherLogs } from '../features/hover/queryOtherLogs.ts';
 import { pathAt } from '../features/navigation/znodePaths.ts';
-import { copyFilterLink, copyLink, correlateLink } from '../features/text/markdown.ts';
+import { copyFilterLink, copyLink, correlateLink, referencesLink } from '../features/text/markdown.ts';
 import { plainText, tablesAsLists } from '../features/text/plainText.ts';
 import { cached } from '../log/cached.ts';
 import { parseSliceUri } from '../protocol/documentUris.ts';
@@ -72,7 +72,9 @@ export async function hoverAt(request: Context, { textDocument, position }: Hove
 }
 
 const needsSearch = ({ token }: LocatedToken): boolean =>
-  token.kind === 'session' || (token.kind === 'fact' && token.explanation.ping !== undefined);
+  token.kind === 'session' ||
+  token.kind === 'endpoint' ||
+  (token.kind === 'fact' && token.explanation.ping !== undefined);
 
 async function explainOrDelegate(request: Context, target: Target): Promise<unknown> {
   const { editor, delegate } = request;
@@ -101,10 +103,15 @@ async function explainLineAlone(
 function displayOptions(
   editor: Editor,
   { uri, log }: DocumentInLog,
-): Pick<HoverContext, 'isExcerpt' | 'popup' | 'correlateLink'> {
+): Pick<HoverContext, 'isExcerpt' | 'popup' | 'correlateLink' | 'referencesLink'> {
   const isExcerpt = log.quoted !== undefined;
   if (!editor.hasOurCommands || !editor.supportsMarkdown) return { isExcerpt };
-  return { isExcerpt, popup: { copyLink }, correlateLink: (line) => correlateLink(uri, line) };
+  return {
+    isExcerpt,
+    popup: { copyLink },
+    correlateLink: (line) => correlateLink(uri, line),
+    referencesLink: (line, character) => referencesLink(uri, line, character),
+  };
 }
 
 function inSupportedFormat(editor: Editor, result: Hover | null): Hover | null {

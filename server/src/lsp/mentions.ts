@@ -10,7 +10,10 @@ import {
   type WorkDoneProgressParams,
   type WorkDoneProgressReporter,
 } from 'vscode-languageserver/node';
+import { hasSockets } from '../correlation/connections/followConnection.ts';
 import { tokenAt } from '../features/document/lineSource.ts';
+import { connectionAt, type ConnectionOfAddress } from '../features/navigation/connectionAt.ts';
+import { referencesOfConnection } from '../features/navigation/connectionReferences.ts';
 import { definition } from '../features/navigation/definition.ts';
 import { documentHighlights } from '../features/navigation/documentHighlights.ts';
 import {
@@ -24,8 +27,9 @@ import { searchTargetOf, searchTargetOfPath } from '../features/navigation/searc
 import { pathAt } from '../features/navigation/znodePaths.ts';
 import { toSliceLocations } from '../features/slices/sliceLocations.ts';
 import type { LogFile } from '../files/logFile.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
-import { documentInLog } from './documents.ts';
+import { type DocumentInLog, documentInLog, withClock } from './documents.ts';
 
 /** Finds every mention of a session, a transaction, an endpoint or a znode, in all logs and Markdown notes. */
 export async function referencesAt(
@@ -36,14 +40,17 @@ export async function referencesAt(
   const document = await documentInLog(editor, textDocument.uri, position.line, position.character);
   const located = document && tokenAt(document.source, document.dialect, position);
   const path = document && pathAt(document.source, located?.token, position)?.path;
-  const target = path === undefined ? located && searchTargetOf(located.token) : searchTargetOfPath(path);
-  if (!document || !target) return [];
+  const named = path === undefined ? located && searchTargetOf(located.token) : searchTargetOfPath(path);
+  if (!document || !named) return [];
   const snapshot = await editor.workspace.snapshot(document.log, signal);
+  const ofAddress =
+    located && path === undefined ? await connectionOfToken(located, document, snapshot) : undefined;
+  const target = ofAddress?.target ?? named;
   // Search other programs' logs only for session ids and paths, the only values that they print as the servers do.
   const logs = logsToSearch([
     ...snapshot.logs,
     ...(path !== undefined || located?.token.kind === 'session' ? snapshot.otherLogs : []),
-  ]);
+  ]).filter(({ dialect }) => !(ofAddress && hasSockets(dialect)));
   const progressBar = connection.window.attachWorkDoneProgress(workDoneToken);
   const progress = startProgress(progressBar, logs);
   try {
@@ -54,7 +61,16 @@ export async function referencesAt(
             void connection.sendProgress(LOCATIONS_PROGRESS, partialResultToken, locations);
     const skipped = new Set<string>();
     const onSkipped = (uri: string): void => void skipped.add(uri);
-    const inLogs = await findReferences(logs, target, sendPartial, { signal, progress, onSkipped });
+    // The mentions of a connection's port are sorted out before they are sent.
+    const mentions = await findReferences(logs, target, ofAddress ? undefined : sendPartial, {
+      signal,
+      progress,
+      onSkipped,
+    });
+    const inLogs = ofAddress
+      ? await referencesOfConnection(mentions, ofAddress, snapshot, { signal, onSkipped })
+      : mentions;
+    if (ofAddress) sendPartial?.(inLogs);
     const inNotes = await referencesInNotes(snapshot.nonLogFiles, target, signal, (uri) => {
       // Another program's log is not notes.
       if (!snapshot.otherLogs.some((log) => log.uri === uri)) onSkipped(uri);
@@ -86,6 +102,20 @@ export async function referencesAt(
   } finally {
     progressBar.done();
   }
+}
+
+/** Finds the connection of an address. Undefined for any other token, and on a line without a date. */
+async function connectionOfToken(
+  { token, recordContext }: NonNullable<ReturnType<typeof tokenAt>>,
+  document: DocumentInLog,
+  snapshot: Snapshot,
+): Promise<ConnectionOfAddress | undefined> {
+  const stamp = recordContext?.record.stamp;
+  if (token.kind !== 'endpoint' || stamp === undefined || !Number.isFinite(stamp)) return undefined;
+  // Identifying the servers corrects their clocks.
+  await snapshot.ensemble();
+  const dated = await withClock(document, snapshot);
+  return dated && connectionAt({ token, uri: dated.log.uri, at: dated.clock.toInstant(stamp) }, snapshot);
 }
 
 const LOCATIONS_PROGRESS = new ProgressType<Location[]>();

@@ -14,7 +14,7 @@ export const lineOfLog = ({ marked, nearest }: LogHits): Hit | undefined => mark
 export function markReason({ marked }: LogHits, answer: Correlation): string {
   if (marked?.rule === 'session') return t('same session');
   if (marked?.rule !== 'connection') return '';
-  const server = writerNames(answer)(answer.pivot);
+  const server = marked.isOtherEnd ? writerNames(answer)(answer.pivot) : '';
   return server === '' ? t('same connection') : t('about {server}', { server });
 }
 

@@ -2,6 +2,7 @@ import { existsSync, statSync } from 'node:fs';
 import { join, normalize, resolve, sep } from 'node:path';
 import { type CorrelationStart, spanOfStart, type StartSpan } from '../correlation/correlateLogs.ts';
 import { startAtLine } from '../correlation/startAtLine.ts';
+import { startAtPacketRow } from '../features/correlate/startAtPacketRow.ts';
 import { isArchiveName, isNote } from '../files/discover.ts';
 import { isInFolder } from '../files/fileUris.ts';
 import { isLog } from '../files/logFile.ts';
@@ -122,7 +123,8 @@ async function resolveStartLine(
     ).timeOfQuotedLine({ uri, line }, snapshot);
     if (at !== undefined) return { time: new Date(at).toISOString() };
   }
-  const start = await startAtLine(snapshot, { uri, line });
+  const start =
+    (await startAtPacketRow(snapshot, { uri, line })) ?? (await startAtLine(snapshot, { uri, line }));
   if (start) return start;
   if (isNote(path)) throw new UsageError(`${displayPath(uri)}:${line + 1} has no date and time`);
   const reason = [...unusable, ...snapshot.nonLogFiles].find((other) => other.uri === uri)?.reason;

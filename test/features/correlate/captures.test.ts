@@ -120,16 +120,16 @@ table('from a lost connection, a capture', packetsIn, [
   [
     "has that connection's retransmission marked, and not a nearer one",
     withCapture(dropped('<|>', ''), ...twoRetransmissions),
-    'marked: zk-3/quorum.pcap:3, cause',
+    'marked: zk-3/quorum.pcap:3, connection',
   ],
   [
     "has it marked from the follower's line too",
     withCapture(dropped('', '<|>'), ...twoRetransmissions),
-    'marked: zk-3/quorum.pcap:3, cause',
+    'marked: zk-3/quorum.pcap:3, connection',
   ],
   [
-    'has the nearest one marked, if that connection had none',
+    "has its last packet marked, and not another connection's retransmission",
     withCapture(dropped('<|>', ''), exchange('10:01:57', FIRST), repeatsOnce('10:01:59', SECOND)),
-    'marked: zk-3/quorum.pcap:5, warning',
+    'marked: zk-3/quorum.pcap:2, connection',
   ],
 ]);

@@ -192,7 +192,7 @@ zk-1/zookeeper.log:6 cause`,
     `
 zk-1/zookeeper.log:6 connection, other end
 zk-2/zookeeper.log:6 warning
-zk-3/tcpmon.txt:8 cause`,
+zk-3/tcpmon.txt:6 connection`,
   ],
 ]);
 

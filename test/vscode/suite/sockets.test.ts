@@ -18,8 +18,8 @@ describe('An endpoint', () => {
     const position = await goodbyeAddress();
     const text = await hoverAt(LOG, position);
     assert.match(text, /\| Retransmitted \|/);
-    assert.match(text, /Connection: 10\.20\.0\.141:42652 ↔ 10\.20\.0\.143:2888/);
-    assert.match(text, /5 segments \(2 → 7\)/);
+    assert.match(text, /Server 8's connection to the leader/);
+    assert.match(text, /\[at 14:42:08\]\(command:logLens\.openLine\?/);
     const link = /\(command:(logLens\.copyWiresharkFilter)\?([^)]+)\)/.exec(text);
     assert.ok(link?.[1] && link[2], text);
     const [packets] = JSON.parse(decodeURIComponent(link[2])) as unknown[];
@@ -28,7 +28,7 @@ describe('An endpoint', () => {
     assert.equal(
       await vscode.env.clipboard.readText(),
       'tcp.port == 2888 && tcp.port == 42652 && ip.addr == 10.20.0.143 && ip.addr == 10.20.0.141 && ' +
-        'frame.time_epoch >= 1698216077.264 && frame.time_epoch <= 1698216147.264',
+        'frame.time_epoch >= 1698216077.247 && frame.time_epoch <= 1698216147.263',
     );
   });
 

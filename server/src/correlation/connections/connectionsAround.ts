@@ -5,13 +5,13 @@ import { cachedByKey } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import { type Endpoint, isSameEndpoint, formatEndpoint } from '../../log/endpoint.ts';
 import { type Instant, type Interval, shift } from '../../log/instant.ts';
-import { SECOND_MS } from '../../protocol/units.ts';
+import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { type ConnectionSample, type MeasuredSockets, readSockets, type SocketQuery } from './readSockets.ts';
 
 /** An increase in the number of retransmitted segments between two measurements. */
-export interface RetransmissionIncrease {
+export interface RetransmissionIncrease extends LineLocation {
   readonly from: Instant;
   readonly to: Instant;
   readonly segments: number;
@@ -23,12 +23,6 @@ export interface ConnectionSide {
   /** In time order. Empty if no log of this end contains the connection. */
   readonly samples: readonly ConnectionSample[];
   readonly retransmitted: readonly RetransmissionIncrease[];
-  /** The times at which the counter dropped, because a new connection between the same endpoints began. */
-  readonly counterResets: readonly Instant[];
-  /** Periods in which the host exported no socket data at all. */
-  readonly notExported: readonly Interval[];
-  /** Periods that were only partly read, and in which the connection was not seen. */
-  readonly notRead: readonly Interval[];
   /** Logs of the end's host with data in the window, with or without the connection. */
   readonly logs: readonly LogFile[];
 }
@@ -74,11 +68,10 @@ const CONCURRENCY = 2;
 export async function connectionsAround(
   logs: readonly LogFile[],
   clocks: ReadonlyMap<string, Clock>,
-  { end, peer, at }: { readonly end: Endpoint; readonly peer?: Endpoint; readonly at: Instant },
+  endpointQuery: SocketQuery,
   control: TaskControl = {},
 ): Promise<ConnectionsAround> {
-  const window = connectionWindowAround(at);
-  const endpointQuery: SocketQuery = { end, window, at, ...(peer ? { peer } : {}) };
+  const { end, window, at } = endpointQuery;
   const socketLogs = logs.filter(({ dialect }) => dialect.connections?.reader);
   const dated = socketLogs.flatMap((log) => {
     const clock = clocks.get(log.uri);
@@ -125,15 +118,14 @@ export async function connectionsAround(
       local,
       remote,
       answers.filter(({ log }) => hosts.get(log)?.has(local.host)),
-      window,
     );
   const connections = peers.map((other): MeasuredConnection => ({
     sides: [sideOf(end, other), sideOf(other, end)],
   }));
   // The maximum and not the sum, because the logs of both ends may have skipped the same connections.
   const skippedConnections = Math.max(0, ...answers.map(({ sockets }) => sockets.skippedConnections));
-  const logsWithData = answers.filter(({ sockets }) => sockets.exported.length > 0).map(({ log }) => log);
-  const isTruncated = answers.some(({ sockets }) => sockets.unread.length > 0);
+  const logsWithData = answers.filter(({ sockets }) => sockets.hasSamples).map(({ log }) => log);
+  const isTruncated = answers.some(({ sockets }) => sockets.isTruncated);
   return {
     at,
     window,
@@ -164,70 +156,39 @@ function peersOf(answers: readonly LogSockets[], end: Endpoint): Endpoint[] {
 }
 
 /** Joins the measurements of a connection in all logs of one end's host. */
-function joinSide(
-  local: Endpoint,
-  remote: Endpoint,
-  answers: readonly LogSockets[],
-  window: Interval,
-): ConnectionSide {
+function joinSide(local: Endpoint, remote: Endpoint, answers: readonly LogSockets[]): ConnectionSide {
   const bySecond = new Map<Instant, ConnectionSample>();
-  const exported = new Set<Instant>();
-  const unread = new Set<Instant>();
-  for (const { sockets } of answers) {
-    for (const second of sockets.exported) exported.add(second);
-    for (const second of sockets.unread) unread.add(second);
-    for (const series of sockets.series) {
-      if (!isSameEndpoint(series.local, local) || !isSameEndpoint(series.peer, remote)) continue;
-      for (const sample of series.samples) bySecond.set(sample.at, sample);
-    }
+  for (const series of answers.flatMap(({ sockets }) => sockets.series)) {
+    if (!isSameEndpoint(series.local, local) || !isSameEndpoint(series.peer, remote)) continue;
+    for (const sample of series.samples) bySecond.set(sample.at, sample);
   }
   const samples = [...bySecond.values()].sort((a, b) => a.at - b.at);
-  const seconds = secondsOf(window, [...exported][0]);
   return {
     local,
     samples,
-    ...counterChanges(samples),
-    notExported: intervalsOf(seconds.filter((second) => !exported.has(second) && !unread.has(second))),
-    notRead: intervalsOf(seconds.filter((second) => unread.has(second) && !bySecond.has(second))),
-    logs: answers.filter(({ sockets }) => sockets.exported.length > 0).map(({ log }) => log),
+    retransmitted: increasesIn(samples),
+    logs: answers.filter(({ sockets }) => sockets.hasSamples).map(({ log }) => log),
   };
 }
 
-/** Lists the seconds of a window, aligned to an exported second. Empty if nothing was exported. */
-function secondsOf({ from, to }: Interval, exported: Instant | undefined): Instant[] {
-  if (exported === undefined) return [];
-  const seconds: Instant[] = [];
-  const first = exported + Math.ceil((from - exported) / SECOND_MS) * SECOND_MS;
-  for (let second = first; second <= to; second += SECOND_MS) seconds.push(second as Instant);
-  return seconds;
-}
-
-/** Merges consecutive seconds into intervals. */
-function intervalsOf(seconds: readonly Instant[]): Interval[] {
-  const intervals: { from: Instant; to: Instant }[] = [];
-  for (const second of seconds) {
-    const last = intervals.at(-1);
-    if (last && second - last.to <= SECOND_MS) last.to = second;
-    else intervals.push({ from: second, to: second });
-  }
-  return intervals;
-}
-
-function counterChanges(
-  samples: readonly ConnectionSample[],
-): Pick<ConnectionSide, 'retransmitted' | 'counterResets'> {
-  const retransmitted: RetransmissionIncrease[] = [];
-  const counterResets: Instant[] = [];
+/** A lower count is that of a new connection between the same endpoints. */
+function increasesIn(samples: readonly ConnectionSample[]): RetransmissionIncrease[] {
+  const increases: RetransmissionIncrease[] = [];
   let last: { readonly at: Instant; readonly count: number } | undefined;
-  for (const { at, values } of samples) {
+  for (const { at, values, uri, line, lines } of samples) {
     const { retransmitted: count } = values;
     if (count === undefined) continue;
     if (last && count > last.count)
-      retransmitted.push({ from: last.at, to: at, segments: count - last.count });
-    if (last && count < last.count) counterResets.push(at);
+      increases.push({
+        from: last.at,
+        to: at,
+        segments: count - last.count,
+        uri,
+        line: lines.retransmitted ?? line,
+      });
     last = { at, count };
   }
-  return { retransmitted, counterResets };
+  return increases;
 }
 
 const cache = cachedByKey<MeasuredSockets | undefined>();

@@ -9,7 +9,6 @@ import {
   printedHost,
   formatEndpoint,
 } from '../../log/endpoint.ts';
-import type { Dialect } from '../../log/format.ts';
 import { type Instant, type Interval, stamp as stampOf } from '../../log/instant.ts';
 import { portPattern } from '../../log/ports.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
@@ -58,7 +57,7 @@ export async function readSockets(
   const toStamp = to * SECOND_MS + SECOND_MS - 1;
   const blocks = [...blocksWhere(timeIndex, (min, max) => min <= toStamp && max >= fromStamp)];
   if (blocks.length === 0) return undefined;
-  const reader = new SocketReader(dialect, newParser, timeIndex, query, { from, to });
+  const reader = new SocketReader(newParser, timeIndex, query, { from, to });
   await log.read(async (source) => {
     // The higher port is usually the client's, which few sockets have.
     const port = portPattern([Math.max(query.end.port, query.peer?.port ?? 0)]);
@@ -73,7 +72,7 @@ export async function readSockets(
     );
   });
   const secondToInstant = (second: number): Instant => clock.toInstant(stampOf(second * SECOND_MS));
-  return reader.result(secondToInstant);
+  return reader.result(log.uri, secondToInstant);
 }
 
 /** Starts a parser, which may keep state from one line to the next. */
@@ -81,7 +80,6 @@ type NewParser = () => (line: string) => SocketSample | undefined;
 
 /** Collects the measurements from the blocks of one log. */
 class SocketReader {
-  readonly #dialect: Dialect;
   readonly #newParser: NewParser;
   readonly #timeIndex: TimeIndex;
   readonly #end: Endpoint;
@@ -91,22 +89,20 @@ class SocketReader {
   readonly #hostNeedles: readonly Uint8Array[];
   readonly #series = new Map<
     string,
-    { local: Endpoint; peer: Endpoint; seconds: Map<number, ConnectionValues> }
+    { local: Endpoint; peer: Endpoint; seconds: Map<number, SampleValues> }
   >();
   readonly #skipped = new Set<string>();
-  readonly #exported = new Set<number>();
-  readonly #unread = new Set<number>();
   readonly #hosts = new Set<string>();
   #hostBlocks = 0;
+  #hasSamples = false;
+  #isTruncated = false;
 
   constructor(
-    dialect: Dialect,
     newParser: NewParser,
     timeIndex: TimeIndex,
     { end, peer }: Pick<SocketQuery, 'end' | 'peer'>,
     span: { from: number; to: number },
   ) {
-    this.#dialect = dialect;
     this.#newParser = newParser;
     this.#timeIndex = timeIndex;
     this.#end = end;
@@ -123,29 +119,26 @@ class SocketReader {
       const size = (this.#timeIndex.offsets[block + 1] ?? offset) - offset;
       remaining -= size;
       if (remaining < 0) {
-        for (const second of this.#secondsOf(block)) this.#unread.add(second);
-        continue;
+        this.#isTruncated = true;
+        return;
       }
       const bytes = new Uint8Array(size);
       const blockBytes = bytes.subarray(0, await source.read(bytes, offset));
-      this.#readSamples(blockBytes);
+      this.#readSamples(blockBytes, this.#timeIndex.lines[block] ?? 0);
       this.#findHost(blockBytes);
-      await this.#findExportedSeconds(blockBytes, block, yielder);
+      if (!this.#hasSamples) this.#findAnySample(blockBytes);
       await yielder.yieldIfDue();
     }
   }
 
-  *#secondsOf(block: number): Generator<number> {
-    const earliest = this.#timeIndex.min[block];
-    const latest = this.#timeIndex.max[block];
-    if (earliest === undefined || latest === undefined) return;
-    const first = Math.max(this.#span.from, Math.floor(earliest / SECOND_MS));
-    const last = Math.min(this.#span.to, Math.floor(latest / SECOND_MS));
-    for (let second = first; second <= last; second++) yield second;
+  #isInSpan({ stamp }: SocketSample): boolean {
+    const second = Math.floor(stamp / SECOND_MS);
+    return this.#span.from <= second && second <= this.#span.to;
   }
 
   /** Reads the samples on the lines that contain the endpoint's address. */
-  #readSamples(bytes: Uint8Array): void {
+  #readSamples(bytes: Uint8Array, firstLine: number): void {
+    const lineAt = lineCounter(bytes, firstLine);
     const parseSample = this.#newParser();
     const lines = linesWith(bytes, this.#needles);
     lines.forEach(({ start, end }, index) => {
@@ -159,15 +152,15 @@ class SocketReader {
         position = lineFeed < 0 ? bytes.length : lineFeed;
         sample = parseSample(decoder.decode(bytes.subarray(next, position)).replace(/\r$/, ''));
       }
-      if (sample) this.#add(sample);
+      if (sample) this.#add(sample, lineAt(position));
     });
   }
 
-  #add(sample: SocketSample): void {
+  #add(sample: SocketSample, line: number): void {
     const second = Math.floor(sample.stamp / SECOND_MS);
     const { local, peer, values } = sample;
-    if (second < this.#span.from || second > this.#span.to) return;
-    this.#exported.add(second);
+    if (!this.#isInSpan(sample)) return;
+    this.#hasSamples = true;
     if (local) this.#hosts.add(local.host);
     if (!local || !peer || !this.#isWanted(local, peer)) return;
     const key = `${formatEndpoint(local)} ${formatEndpoint(peer)}`;
@@ -176,9 +169,15 @@ class SocketReader {
       this.#skipped.add(key);
       return;
     }
-    const series = existing ?? { local, peer, seconds: new Map<number, ConnectionValues>() };
+    const series = existing ?? { local, peer, seconds: new Map<number, SampleValues>() };
     this.#series.set(key, series);
-    series.seconds.set(second, { ...series.seconds.get(second), ...values });
+    const known = series.seconds.get(second);
+    const lines = Object.fromEntries(Object.keys(values).map((name) => [name, line]));
+    series.seconds.set(second, {
+      line: known?.line ?? line,
+      values: { ...known?.values, ...values },
+      lines: { ...known?.lines, ...lines },
+    });
   }
 
   #isWanted(local: Endpoint, peer: Endpoint): boolean {
@@ -201,47 +200,43 @@ class SocketReader {
     }
   }
 
-  /** Checks whether the log has samples of other sockets in the seconds that lack this connection. */
-  async #findExportedSeconds(bytes: Uint8Array, block: number, yielder: Yielder): Promise<void> {
-    const uncheckedSeconds = new Set(
-      [...this.#secondsOf(block)].filter((second) => !this.#exported.has(second)),
-    );
+  /** Checks whether the log has a sample of another socket in the window. */
+  #findAnySample(bytes: Uint8Array): void {
     const parseSample = this.#newParser();
-    const finder = this.#dialect.headerFinder(this.#timeIndex.lines[block]);
-    for (let start = 0, count = 0; start < bytes.length && uncheckedSeconds.size > 0; count++) {
-      const lineFeed = bytes.indexOf(LF, start);
-      const end = lineFeed < 0 ? bytes.length : lineFeed;
-      const second = Math.floor(finder.stampAt(bytes, start, end) / SECOND_MS);
-      if (uncheckedSeconds.has(second)) {
-        const sample = parseSample(decoder.decode(bytes.subarray(start, end)).replace(/\r$/, ''));
-        if (sample) {
-          uncheckedSeconds.delete(second);
-          this.#exported.add(second);
-          if (sample.local) this.#hosts.add(sample.local.host);
-        }
-      }
-      start = end + 1;
-      if (count % 256 === 255) await yielder.yieldIfDue();
+    for (const line of decoder.decode(bytes).split(/\r?\n/)) {
+      const sample = parseSample(line);
+      if (!sample || !this.#isInSpan(sample)) continue;
+      this.#hasSamples = true;
+      if (sample.local) this.#hosts.add(sample.local.host);
+      return;
     }
   }
 
-  result(secondToInstant: (second: number) => Instant): MeasuredSockets {
-    const sorted = (seconds: Iterable<number>): number[] => [...seconds].sort((a, b) => a - b);
+  result(uri: string, secondToInstant: (second: number) => Instant): MeasuredSockets {
     return {
       series: [...this.#series.values()].map(({ local, peer, seconds }) => ({
         local,
         peer,
-        samples: sorted(seconds.keys()).map((second) => ({
-          at: secondToInstant(second),
-          values: seconds.get(second) ?? {},
-        })),
+        samples: [...seconds]
+          .sort(([a], [b]) => a - b)
+          .map(([second, sample]) => ({ ...sample, uri, at: secondToInstant(second) })),
       })),
       skippedConnections: this.#skipped.size,
-      exported: sorted(this.#exported).map(secondToInstant),
+      hasSamples: this.#hasSamples,
       hosts: this.#hosts,
-      unread: sorted(this.#unread).map(secondToInstant),
+      isTruncated: this.#isTruncated,
     };
   }
+}
+
+/** Returns a function that finds the line of a byte offset. It must be called with rising offsets. */
+function lineCounter(bytes: Uint8Array, firstLine: number): (offset: number) => number {
+  let line = firstLine;
+  let lineEnd = bytes.indexOf(LF);
+  return (offset) => {
+    for (; lineEnd >= 0 && lineEnd < offset; lineEnd = bytes.indexOf(LF, lineEnd + 1)) line++;
+    return line;
+  };
 }
 
 const encoder = new TextEncoder();
@@ -252,16 +247,24 @@ export interface SocketQuery {
   /** The endpoint that the connections share. */
   readonly end: Endpoint;
   /** The other end, to ask for one connection only. */
-  readonly peer?: Endpoint;
+  readonly peer?: Endpoint | undefined;
   readonly window: Interval;
   /** The moment of interest. The blocks nearest to it are read first. */
   readonly at: Instant;
 }
 
-/** The values of a connection in one second, measured at one end. */
-export interface ConnectionSample {
-  readonly at: Instant;
+interface SampleValues {
   readonly values: ConnectionValues;
+  /** The first line with a value. */
+  readonly line: number;
+  /** The line of each value. */
+  readonly lines: Partial<Record<keyof ConnectionValues, number>>;
+}
+
+/** The values of a connection in one second, measured at one end. */
+export interface ConnectionSample extends SampleValues {
+  readonly uri: string;
+  readonly at: Instant;
 }
 
 /** The measurements of a connection at its local end. */
@@ -277,10 +280,10 @@ export interface MeasuredSockets {
   readonly series: readonly SocketSeries[];
   /** How many connections were skipped, because there are too many. */
   readonly skippedConnections: number;
-  /** The seconds of the window for which the log has a sample of any socket. */
-  readonly exported: readonly Instant[];
+  /** Whether the log has a sample of any socket in the window. */
+  readonly hasSamples: boolean;
   /** Addresses of the log's host that were found. */
   readonly hosts: ReadonlySet<string>;
-  /** Seconds of the window that were not read completely, because there was too much. */
-  readonly unread: readonly Instant[];
+  /** True if some of the window was not read, because there was too much. */
+  readonly isTruncated: boolean;
 }

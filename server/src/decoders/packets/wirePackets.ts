@@ -8,14 +8,16 @@ import { ACK, endingFlagOf, RST, SYN, u32 } from './segment.ts';
 
 export interface PacketQuery {
   readonly span: Span;
+  /** Whether to visit the packets with the SYN flag too. */
+  readonly withHandshakes?: boolean;
   /** Asked once for each direction of a connection. */
   isWanted(from: string, to: string): boolean;
   visit(packet: WirePacket): void;
 }
 
-/** Reads the packets of some connections without printing them, apart from handshakes. Rejects with an I/O error. */
+/** Reads the packets of some connections without printing them. Rejects with an I/O error. */
 export function wirePackets(raw: ByteSource, index: PacketIndex, query: PacketQuery): Promise<void> {
-  const { span } = query;
+  const { span, withHandshakes = false } = query;
   const flows = new Flows();
   const wanted = new Map<Flow, boolean>();
   return eachSegment(
@@ -29,7 +31,8 @@ export function wirePackets(raw: ByteSource, index: PacketIndex, query: PacketQu
       const { flags, sequence, length, ipId, window, ports } = segment;
       const at = frame.seconds * 1000 + frame.micros / 1000;
       const ends = endingFlagOf(flags);
-      if (!flow.isDuplicate && (flags & SYN) === 0 && span.from <= at && at <= span.to)
+      const opens = (flags & SYN) !== 0;
+      if (!flow.isDuplicate && (withHandshakes || !opens) && span.from <= at && at <= span.to)
         query.visit({
           from: flow.from,
           to: flow.to,
@@ -41,6 +44,8 @@ export function wirePackets(raw: ByteSource, index: PacketIndex, query: PacketQu
           ipId,
           hasZeroWindow: window === 0 && ends !== 'RST',
           isPing: message?.name === 'PING',
+          isRetransmission: flow.isRetransmission,
+          opens,
           ends,
         });
       return false;

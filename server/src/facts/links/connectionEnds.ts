@@ -3,6 +3,7 @@ import { cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
+import type { LineLocation } from '../../protocol/lineLocation.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isAfterStepBack } from '../clocks/doubtfulLines.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../cluster.ts';
@@ -11,11 +12,21 @@ import { pairsAcrossTimeZones } from './acrossTimeZones.ts';
 import { findDropouts } from './dropouts.ts';
 import { type LinkLine, readLinkLines } from './linkLines.ts';
 
+export interface DatedLine extends LineLocation {
+  readonly at: number;
+}
+
 /** One connection between a leader and a learner, as one of them logged it. */
 export interface ConnectionEnd {
   readonly side: LinkLine['side'];
   /** The learner's myid, if known. */
   readonly learner: number | undefined;
+  /** The myid of the server at this end, if known. */
+  readonly writer: number | undefined;
+  /** The learner's address and port, as the leader logged them. */
+  readonly address?: string | undefined;
+  /** The line that reports its start. */
+  readonly start?: DatedLine | undefined;
   /** The lines that report its loss, in time order. Empty if there are none. */
   readonly lines: readonly LinkLine[];
   /** When it was opened: an instant, or any time before its log begins. Absent if that log cannot show it. */
@@ -24,6 +35,9 @@ export interface ConnectionEnd {
   readonly closedAt: number;
   /** The end on the other side whose loss was logged at about the same time. */
   coincident?: ConnectionEnd;
+  /** The losses of the same learner before and after it, in the order of its log. */
+  previous?: ConnectionEnd;
+  next?: ConnectionEnd;
 }
 
 /** A learner connects within this time after it has taken its role, including its retries. */
@@ -59,6 +73,7 @@ export const connectionEndsOf = cachedAsync(async (cluster: Cluster): Promise<Co
     const onLearners = ends.filter(({ side }) => side === 'learner');
     for (const pair of pairsAcrossTimeZones(onLeaders, onLearners)) setCoincident(pair);
   }
+  linkInFileOrder(ends);
   return [...ends, ...[...starts.values()].flatMap(endsWithoutLoss)];
 });
 
@@ -67,11 +82,46 @@ function setCoincident({ onLeader, onLearner }: Record<'onLeader' | 'onLearner',
   onLearner.coincident = onLeader;
 }
 
+function linkInFileOrder(ends: readonly ConnectionEnd[]): void {
+  const named = ends.filter(({ learner }) => learner !== undefined);
+  for (const series of listsBy(
+    named,
+    ({ side, learner, lines }) => `${side} ${learner} ${lines[0]?.uri}`,
+  ).values()) {
+    series.sort((a, b) => (a.lines[0]?.line ?? 0) - (b.lines[0]?.line ?? 0));
+    for (const [index, end] of series.entries()) {
+      const previous = series[index - 1];
+      if (!previous) continue;
+      previous.next = end;
+      end.previous = previous;
+    }
+  }
+}
+
+/** How many losses back a series is followed. */
+const MAX_SERIES = 10;
+
 /**
  * Finds the other end of a connection. Complete logs identify it by when it was opened. Otherwise it is the one that
- * was lost at about the same time.
+ * was lost at about the same time. After a clock has stepped, only the order of the losses and their intervals agree.
  */
-export function otherEndOf(end: ConnectionEnd, ends: readonly ConnectionEnd[]): ConnectionEnd | undefined {
+export function otherEndOf(
+  end: ConnectionEnd,
+  ends: readonly ConnectionEnd[],
+  depth = 0,
+): ConnectionEnd | undefined {
+  const { previous } = end;
+  const earlier = previous && depth < MAX_SERIES ? otherEndOf(previous, ends, depth + 1) : undefined;
+  if (!previous || !earlier?.next) return otherEndByTime(end, ends);
+  const offsetMs = lostApartMs(previous, earlier);
+  const keepsOffset = Math.abs(lostApartMs(end, earlier.next) - offsetMs) <= SAME_EVENT_MS;
+  return Math.abs(offsetMs) > CLOCK_TOLERANCE_MS && keepsOffset ? earlier.next : otherEndByTime(end, ends);
+}
+
+const lostApartMs = (a: ConnectionEnd, b: ConnectionEnd): number =>
+  (a.lines[0]?.at ?? 0) - (b.lines[0]?.at ?? 0);
+
+function otherEndByTime(end: ConnectionEnd, ends: readonly ConnectionEnd[]): ConnectionEnd | undefined {
   const sameStart = openedWith(end, ends);
   if (sameStart) return sameStart;
   const { coincident } = end;
@@ -103,13 +153,16 @@ async function startsOf(server: Server, { ensemble }: Cluster): Promise<Starts> 
 
 function leaderEnd(lines: readonly LinkLine[], myid: number | undefined, starts?: Starts): ConnectionEnd {
   const closedAt = lines[0]?.at ?? Infinity;
-  const end = { side: 'leader', learner: myid, lines, closedAt } as const;
   const address = lines.find((line) => line.address !== undefined)?.address;
+  const end = { side: 'leader', learner: myid, writer: lines[0]?.writer, address, lines, closedAt } as const;
   if (!starts || address === undefined) return end;
-  const accepted = starts.accepted.get(address)?.findLast(({ at }) => at <= closedAt);
+  // The order in a file holds also after its clock was set back.
+  const accepted = starts.accepted
+    .get(address)
+    ?.findLast(({ uri, line, at }) => (uri === lines[0]?.uri ? line < lines[0].line : at <= closedAt));
   if (accepted) {
     starts.lost.add(accepted);
-    return { ...end, learner: learnerIn(accepted), opened: { from: accepted.at, to: accepted.at } };
+    return { ...end, ...startIn(accepted), closedAt: closedAt < accepted.at ? Infinity : closedAt };
   }
   const mayBeUnnamed = starts.accepted.has(undefined);
   return mayBeUnnamed ? end : { ...end, opened: { from: -Infinity, to: starts.logStart } };
@@ -121,8 +174,7 @@ function learnerEnd(line: LinkLine, starts?: Starts): ConnectionEnd {
     (other) => other.from <= line.at && line.at <= other.to + SAME_EVENT_MS && !isLoggedAfter(other, line),
   );
   if (period) starts?.lost.add(period);
-  const opened = period && startOfPeriod(period);
-  return { side: 'learner', learner: line.learner, lines: [line], opened, closedAt: line.at };
+  return { ...learnerEndIn(period, line.learner), lines: [line], closedAt: line.at };
 }
 
 const isLoggedAfter = ({ location }: RolePeriod, { uri, line }: LinkLine): boolean =>
@@ -135,13 +187,7 @@ function misdatedEnd(line: LinkLine, starts?: Starts): ConnectionEnd {
   );
   const period = last && !starts?.lost.has(last) ? last : undefined;
   if (period) starts?.lost.add(period);
-  return {
-    side: 'learner',
-    learner: line.learner,
-    lines: [line],
-    opened: period && startOfPeriod(period),
-    closedAt: Infinity,
-  };
+  return { ...learnerEndIn(period, line.learner), lines: [line], closedAt: Infinity };
 }
 
 /** Lists the connections that went on, or ended with their process. They keep their other ends from a wrong pair. */
@@ -151,30 +197,43 @@ function endsWithoutLoss({ myid, accepted, periods, lost }: Starts): ConnectionE
     .filter((message) => !lost.has(message))
     .map((message): ConnectionEnd => ({
       side: 'leader',
-      learner: learnerIn(message),
+      writer: myid,
+      address: String(message.fields['address']),
+      ...startIn(message),
       lines: [],
-      opened: { from: message.at, to: message.at },
       closedAt: Infinity,
     }));
   const onLearner = periods
     .filter((period) => !lost.has(period))
-    .map((period): ConnectionEnd => ({
-      side: 'learner',
-      learner: myid,
-      lines: [],
-      opened: startOfPeriod(period),
-      closedAt: period.to,
-    }));
+    .map((period): ConnectionEnd => ({ ...learnerEndIn(period, myid), lines: [], closedAt: period.to }));
   return [...onLeader, ...onLearner];
 }
 
-const learnerIn = ({ fields: { peerMyid } }: Message): number | undefined =>
-  typeof peerMyid === 'number' ? peerMyid : undefined;
-
-const startOfPeriod = ({ from, beganBefore }: RolePeriod): Span => ({
-  from: beganBefore ? -Infinity : from,
-  to: from,
+/** Reads the leader's line that a learner has connected. */
+const startIn = ({
+  uri,
+  line,
+  at,
+  fields: { peerMyid },
+}: Message): Pick<ConnectionEnd, 'learner' | 'start' | 'opened'> => ({
+  learner: typeof peerMyid === 'number' ? peerMyid : undefined,
+  start: { uri, line, at },
+  opened: { from: at, to: at },
 });
+
+/** Describes the connection that a learner had in one of its periods. */
+function learnerEndIn(
+  period: RolePeriod | undefined,
+  myid: number | undefined,
+): Omit<ConnectionEnd, 'lines' | 'closedAt'> {
+  const end = { side: 'learner', learner: myid, writer: myid } as const;
+  if (!period) return end;
+  const { from, beganBefore, location } = period;
+  if (beganBefore) return { ...end, opened: { from: -Infinity, to: from } };
+  const start =
+    location?.line === undefined ? undefined : { uri: location.uri, line: location.line, at: from };
+  return { ...end, start, opened: { from, to: from } };
+}
 
 /** Finds the end that was opened nearest to this one, if this one is also the nearest to it. */
 function openedWith(end: ConnectionEnd, ends: readonly ConnectionEnd[]): ConnectionEnd | undefined {
@@ -185,10 +244,13 @@ function openedWith(end: ConnectionEnd, ends: readonly ConnectionEnd[]): Connect
 function nearestByStart(end: ConnectionEnd, ends: readonly ConnectionEnd[]): ConnectionEnd | undefined {
   if (end.learner === undefined) return undefined;
   const closingMs = (other: ConnectionEnd): number => Math.abs(other.closedAt - end.closedAt);
+  // Connections may follow each other faster than a leader accepts them. An end may also close much later.
+  const apartMs = (other: ConnectionEnd): number =>
+    startsApartMs(end, other) + (closingMs(other) < SAME_EVENT_MS ? closingMs(other) : SAME_EVENT_MS);
   const [nearest] = ends
     .filter(({ side, learner }) => side !== end.side && learner === end.learner)
     .filter((other) => startsApartMs(end, other) <= MAX_CONNECT_MS)
-    .sort((a, b) => startsApartMs(end, a) - startsApartMs(end, b) || closingMs(a) - closingMs(b));
+    .sort((a, b) => apartMs(a) - apartMs(b) || closingMs(a) - closingMs(b));
   return nearest;
 }
 

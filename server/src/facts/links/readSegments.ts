@@ -67,6 +67,7 @@ export async function readSegments(
           bytes: length,
           hasZeroWindow,
           isRetransmission,
+          opens: segment.opens,
           ends,
           at: clock.toInstant(stamp(at)),
           line: (timeIndex.lines[block] ?? 0) + index,

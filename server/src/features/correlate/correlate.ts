@@ -15,6 +15,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../logs/unread.ts';
 import { correlateInEnsemble } from './correlateInEnsemble.ts';
+import { startAtPacketRow } from './startAtPacketRow.ts';
 
 /**
  * Answers `logLens.correlate`. `openUris` are the logs in open tabs. Rejects with {@link CannotAnswer} or the
@@ -62,7 +63,8 @@ export async function resolveStart(
 ): Promise<CorrelationStart> {
   if ('time' in params)
     return { time: await resolveTime(params.time, await defaultsBeside(snapshot, params.beside)) };
-  const start = await startAtLine(snapshot, params, control);
+  const start =
+    (await startAtPacketRow(snapshot, params, control)) ?? (await startAtLine(snapshot, params, control));
   if (start) return start;
   const file = snapshot.findAny(params.uri);
   const log = file && !isLog(file) ? file : undefined;

@@ -17,14 +17,14 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { formatSessionId } from '../../zookeeper/ids.ts';
 import { isDecodedFormat } from '../render/decodedFormats.ts';
 import { namedSession } from './namedSession.ts';
-import type { RelatedLine } from './otherEnds.ts';
+import type { OfConnection, RelatedLine } from './otherEnds.ts';
+import { lineOfConnection, namesSocket } from './socketMarks.ts';
 
 /** A correlation on its way to {@link withMarks}. */
 export interface UnmarkedCorrelation extends Correlation {
-  /** The lines about the pivot's connection or session, the best first. */
-  relatedLines?: readonly RelatedLine[];
-  /** The learner's address and port on the pivot's connection. */
-  learnerAddress?: string | undefined;
+  ofConnection?: OfConnection;
+  /** The lines about the pivot's session, the best first. */
+  ofSession?: readonly RelatedLine[];
 }
 
 /** A cause outside the window that is further away would hide what its log recorded at the moment. */
@@ -35,7 +35,7 @@ const MAX_CAUSE_DISTANCE_MS = 60_000;
  * nearest warning in the window, or the nearest record. A copy gets the line of its original.
  */
 export async function withMarks(
-  { relatedLines = [], learnerAddress, ...answer }: UnmarkedCorrelation,
+  { ofConnection = { lines: [] }, ofSession = [], ...answer }: UnmarkedCorrelation,
   snapshot: Snapshot,
 ): Promise<Correlation> {
   const { pivot, logs, openLogs } = answer;
@@ -45,8 +45,12 @@ export async function withMarks(
       : [{ uri: pivot.uri, line: pivot.line, rule: 'nearest' }];
   const causes = causeLines(answer).map(({ uri, line }): RelatedLine => ({ uri, line, rule: 'cause' }));
   // A line of an application only hints at its session, and has no other end.
-  const hasOtherEnd = relatedLines.some((line) => line.isOtherEnd);
-  const wanted = [...start, ...(hasOtherEnd ? [...relatedLines, ...causes] : [...causes, ...relatedLines])];
+  const hasOtherEnd = [...ofConnection.lines, ...ofSession].some((line) => line.isOtherEnd);
+  const wanted = [
+    ...start,
+    ...ofConnection.lines,
+    ...(hasOtherEnd ? [...ofSession, ...causes] : [...causes, ...ofSession]),
+  ];
   const listed = new Set(logs.map(({ uri }) => uri));
   const covered = new Set(logs.filter(coversMoment).flatMap(({ set }) => set?.newest ?? []));
   const markAll = (some: readonly LogHits[], copied: readonly RelatedLine[]): Promise<LogHits[]> => {
@@ -55,11 +59,11 @@ export async function withMarks(
       snapshot,
       covered,
       copied,
-      learnerAddress,
+      ofConnection,
       byLog: listsBy(wanted, ({ uri }) => uri),
     };
     return mapConcurrently(some, 1, async (log) => {
-      const marked = await markOf(log, context);
+      const marked = await withoutMisleading(await markOf(log, context), log, context);
       return marked ? merged(log, { marked }) : log;
     });
   };
@@ -95,28 +99,55 @@ interface MarkContext {
   readonly copied: readonly RelatedLine[];
   /** The rotated logs of which a part covers the moment. */
   readonly covered: ReadonlySet<string>;
-  readonly learnerAddress: string | undefined;
+  readonly ofConnection: OfConnection;
 }
 
 async function markOf(log: LogHits, context: MarkContext): Promise<Mark | undefined> {
   if (!log.nearest) return undefined;
   const related = await relatedMark(log, context);
-  if (!coversMoment(log) || (related && related.rule !== 'cause')) return related;
+  if (related && related.rule !== 'cause') return related;
+  const ofSocket = await socketMark(log, related, context);
+  if (ofSocket || !coversMoment(log)) return ofSocket ?? related;
   const nearest = log.routine?.nearestOther ?? log.nearest;
   return (
     sessionMark(log, context.answer) ??
     related ??
-    socketMark(log, context.learnerAddress) ??
+    addressMark(log, context.ofConnection) ??
     warningMark(log) ??
     merged(nearest, { rule: 'nearest' })
   );
 }
 
-/** Marks the first trouble that tcpmon or a capture shows on the pivot's connection. */
-function socketMark({ hits, format }: LogHits, address: string | undefined): Mark | undefined {
-  if (address === undefined || !isDecodedFormat(format)) return undefined;
-  const first = hits.find((hit) => isWarning(hit) && hit.text.split(/[\s,]/).includes(address));
-  return first && merged(first, { rule: 'cause' });
+/** Marks the pivot's connection in tcpmon data or a capture. */
+async function socketMark(
+  log: LogHits,
+  cause: Mark | undefined,
+  { ofConnection: { followed }, answer, snapshot }: MarkContext,
+): Promise<Mark | undefined> {
+  const found = followed && (await lineOfConnection(log, followed, cause, snapshot));
+  const hit =
+    found?.uri === log.uri && (await hitOnLine(log, found.line, answer, snapshot).catch(() => undefined));
+  return hit ? merged(hit, { rule: 'connection' }) : undefined;
+}
+
+/** Marks a record in the window that names the pivot's socket, such as a server's line about a client. */
+function addressMark({ hits }: LogHits, { followed }: OfConnection): Mark | undefined {
+  const hit = followed && nearestOf(hits.filter((other) => namesSocket(other, followed)));
+  return hit && merged(hit, { rule: 'connection' });
+}
+
+/** Moves a mark off a line that only looks like the other end. */
+async function withoutMisleading(
+  mark: Mark | undefined,
+  log: LogHits,
+  { ofConnection: { substitute }, answer, snapshot }: MarkContext,
+): Promise<Mark | undefined> {
+  if (!substitute || mark?.line === undefined) return mark;
+  const line = await substitute(log, mark.line).catch(() => mark.line);
+  if (line === mark.line) return mark;
+  const hit =
+    line === undefined ? undefined : await hitOnLine(log, line, answer, snapshot).catch(() => undefined);
+  return hit && merged(hit, { rule: 'nearest' });
 }
 
 function warningMark({ hits }: LogHits): Mark | undefined {

@@ -1,6 +1,13 @@
 // Finds the lines of other logs about the connection or the session that a line is about.
+import {
+  follow,
+  followConnection,
+  type FollowedConnection,
+  hasSockets,
+} from '../../correlation/connections/followConnection.ts';
 import type { Cluster } from '../../facts/cluster.ts';
-import { type ConnectionEnd, connectionEndsOf, otherEndOf } from '../../facts/links/connectionEnds.ts';
+import type { ConnectionEnd } from '../../facts/links/connectionEnds.ts';
+import { connectionsOf, type ConnectionTable, MAX_LEAD_MS } from '../../facts/links/connections.ts';
 import type { LinkLine } from '../../facts/links/linkLines.ts';
 import type { LogMessage, MessageKind } from '../../facts/messages/logMessage.ts';
 import { messagesOf } from '../../facts/messages/messages.ts';
@@ -8,51 +15,90 @@ import { type Disruption, refusalOf } from '../../facts/sessions/disruption.ts';
 import { FAILURES } from '../../facts/sessions/episodes.ts';
 import { connectionErrors } from '../../facts/sessions/serverLines.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
+import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { isLog } from '../../files/logFile.ts';
 import { instant } from '../../log/instant.ts';
+import { only } from '../../log/listsBy.ts';
 import { isWarning, type LogRecord } from '../../log/record.ts';
 import { ELECTION_RETRY_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { Mark, PivotHit } from '../../protocol/correlation.ts';
 import { isInPivot } from '../../protocol/correlationLayout.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { endpointsOnPastedLine } from '../navigation/pastedEndpoints.ts';
+import { type Substitute, substituteAfterFailedConnect } from './failedConnect.ts';
 import { namedSession } from './namedSession.ts';
 
 /** A line that a log should mark, and why. */
 export type RelatedLine = LineLocation & Pick<Mark, 'rule' | 'isOtherEnd'>;
 
-/** The other end of the connection that a line is about. */
-export interface OtherEnd {
-  /** One line for each server at the other end that logged its loss. */
+/** What the logs have about the connection that a line is about. */
+export interface OfConnection {
+  /** The line of each server that logged its loss. If it was not lost then, the lines about its start. */
   readonly lines: readonly RelatedLine[];
-  /** For a leader's line about one learner: the myid of that learner. */
+  /** The myid of its learner, if the line is about one connection. */
   readonly learner?: number | undefined;
-  /** The learner's address and port, if the line is about one connection. */
-  readonly address?: string | undefined;
+  /** Present if its socket is known. */
+  readonly followed?: FollowedConnection | undefined;
+  readonly substitute?: Substitute | undefined;
 }
 
-/** Finds the other end of the quorum or election connection that a server's line is about. */
-export async function otherEndOfConnection(
+/** Finds the lines about the connection of a server's line, a tcpmon row or a packet. */
+export async function linesOfConnection(
   pivot: PivotHit,
   cluster: Cluster,
   snapshot: Snapshot,
-): Promise<OtherEnd> {
+): Promise<OfConnection> {
   const record = await serverRecordOf(pivot, snapshot);
-  if (!record) return { lines: [] };
+  if (!record) return linesOfSockets(pivot, cluster);
   if (isOneOf(ELECTION_KINDS, record))
     return { lines: (await electionLines(pivot, record, cluster)).map(asOtherEnd) };
-  if (!isWarning(record) && !isOneOf(CLOSING_KINDS, record)) return { lines: [] };
-  const ends = await connectionEndsOf(cluster);
-  const own = endsAt(pivot, record, ends, cluster);
-  const others = own.flatMap((end) => otherEndOf(end, ends) ?? []);
-  return {
-    lines: others.flatMap((end) => firstLineOf(end, ends) ?? []).map(asOtherEnd),
-    ...(own.length === 1 && {
-      learner: own[0]?.learner,
-      address: [...own, ...others].flatMap(({ lines }) => lines.flatMap(({ address }) => address ?? []))[0],
-    }),
-  };
+  const substitute = await substituteAfterFailedConnect(pivot, record, cluster);
+  if (substitute) return { lines: [], substitute };
+  const isTrouble = isWarning(record) || isOneOf(CLOSING_KINDS, record);
+  if (!isTrouble && record.kind !== 'learner-connected') return { lines: [] };
+  const table = await connectionsOf(cluster);
+  const own = isTrouble
+    ? endsAt(pivot, record, table.ends, cluster)
+    : table.ends.filter(({ start }) => isInPivot(start, pivot));
+  const connections = own.map((end) => table.of(end));
+  const others = connections.flatMap(({ ends }) => ends.filter((end) => !own.includes(end)));
+  const lines = isTrouble ? lossLines(others, table).map(asOtherEnd) : startLines(others, pivot);
+  const connection = only(connections);
+  if (!connection?.socket) return { lines, learner: connection?.learner };
+  const sockets = { end: connection.socket, at: instant(pivot.instant) };
+  const followed = follow(isTrouble ? connection : { ...connection, loss: undefined }, sockets);
+  return { lines, learner: connection.learner, followed };
 }
+
+/** Finds the servers' lines about the connection of a packet or a sample, also one that was pasted into notes. */
+async function linesOfSockets(pivot: PivotHit, cluster: Cluster): Promise<OfConnection> {
+  const source = findLogOrDataFile(cluster.logs, pivot.uri ?? '');
+  const isPacketOrSample = source ? hasSockets(source.log.dialect) : pivot.uri === undefined;
+  const [end, peer] = isPacketOrSample
+    ? endpointsOnPastedLine(pivot.text).map(({ endpoint }) => endpoint)
+    : [];
+  if (!end || !peer) return { lines: [] };
+  const followed = await followConnection({ end, peer, at: instant(pivot.instant), source }, cluster);
+  const { connection, isAtLoss } = followed;
+  if (!connection) return { lines: [], followed };
+  const { ends, learner } = connection;
+  if (!isAtLoss) return { lines: startLines(ends, pivot), learner, followed };
+  const table = await connectionsOf(cluster);
+  const ownId = pivot.member?.myid;
+  const lines = lossLines(ends, table).map((line) =>
+    ownId !== undefined && line.writer === ownId ? asSameConnection(line) : asOtherEnd(line),
+  );
+  return { lines, learner, followed };
+}
+
+const lossLines = (ends: readonly ConnectionEnd[], table: ConnectionTable): LinkLine[] =>
+  ends.flatMap((end) => firstLineOf(end, table.ends) ?? []);
+
+const startLines = (ends: readonly ConnectionEnd[], pivot: PivotHit): RelatedLine[] =>
+  ends.flatMap(({ start }) =>
+    start && pivot.instant - start.at <= MAX_LEAD_MS ? asSameConnection(start) : [],
+  );
 
 /** The warnings about the election connection with one other server. */
 const ELECTION_KINDS: readonly MessageKind[] = [
@@ -80,12 +126,9 @@ const CLOSING_KINDS: readonly MessageKind[] = [
 const isOneOf = (kinds: readonly MessageKind[], { kind }: LogRecord): boolean =>
   kinds.some((other) => other === kind);
 
-const asOtherEnd = ({ uri, line }: LineLocation): RelatedLine => ({
-  uri,
-  line,
-  rule: 'connection',
-  isOtherEnd: true,
-});
+const asSameConnection = ({ uri, line }: LineLocation): RelatedLine => ({ uri, line, rule: 'connection' });
+
+const asOtherEnd = (line: LineLocation): RelatedLine => ({ ...asSameConnection(line), isOtherEnd: true });
 
 /** Reads the pivot's record, if a server logged it. An unreadable log is reported elsewhere. */
 async function serverRecordOf({ uri, line }: PivotHit, snapshot: Snapshot): Promise<LogRecord | undefined> {

@@ -4,14 +4,7 @@ import { fileOf } from '../../files/partAt.ts';
 import { endpointsIn, isSameEndpoint } from '../../log/endpoint.ts';
 import type { Span } from '../../log/instant.ts';
 import type { KeyLine, PivotHit } from '../../protocol/correlation.ts';
-import { DAY_MS } from '../../protocol/units.ts';
-import { endpointsOnPastedLine } from '../navigation/pastedEndpoints.ts';
-
-/** Matches the TCP flags of a row from Wireshark or tcpdump. */
-const FLAGS = / \[(?:SYN|FIN|RST|PSH|ACK)[,\]]| Flags \[/;
-const TIME_OF_DAY = /(?<![\d:])\d\d:\d\d:\d\d\.\d{3}/;
-const DATE = /\d{4}-\d\d-\d\d/;
-const MAX_ROW_LENGTH = 400;
+import { instantOf, readPacketRow } from './packetRow.ts';
 
 /**
  * Finds the nearest packet of the pivot's connection among the rows pasted into notes. A row rarely has a date or
@@ -26,23 +19,14 @@ export function findQuotedPacket(pivot: PivotHit, window: Span, { logs }: Cluste
   const title = t('a packet of this connection, matched by port and time of day');
   const packets = [...notes].flatMap(([uri, notesText]) =>
     notesText.split(/\r\n|\r|\n/).flatMap((row, line): KeyLine[] => {
-      if (!FLAGS.test(row)) return [];
-      const text = row.slice(0, MAX_ROW_LENGTH).trim().replaceAll('\t', ' ');
-      const [ephemeral] = endpointsOnPastedLine(text).sort((a, b) => b.endpoint.port - a.endpoint.port);
-      if (!ephemeral || !ends.some(({ endpoint }) => isSameEndpoint(endpoint, ephemeral.endpoint))) return [];
-      return instantsOf(text, pivot)
+      const packet = readPacketRow(row);
+      if (!packet || !ends.some(({ endpoint }) => isSameEndpoint(endpoint, packet.socket))) return [];
+      const { text } = packet;
+      return [0, pivot.zoneOffsetMinutes]
+        .flatMap((offset) => instantOf(packet, offset, pivot.instant) ?? [])
         .filter((instant) => window.from <= instant && instant <= window.to)
         .map((instant) => ({ uri, line, instant, deltaMs: instant - pivot.instant, count: 1, title, text }));
     }),
   );
   return packets.sort((a, b) => Math.abs(a.deltaMs) - Math.abs(b.deltaMs))[0];
-}
-
-/** Returns the instants that a row may mean. They are NaN if it has no time of day. */
-function instantsOf(row: string, { instant, zoneOffsetMinutes }: PivotHit): number[] {
-  const date = DATE.exec(row)?.[0];
-  const stamp = Date.parse(`${date ?? '1970-01-01'}T${TIME_OF_DAY.exec(row)?.[0]}Z`);
-  return [stamp, stamp - zoneOffsetMinutes * 60_000].map((at) =>
-    date ? at : at + Math.round((instant - at) / DAY_MS) * DAY_MS,
-  );
 }

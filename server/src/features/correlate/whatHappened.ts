@@ -28,7 +28,7 @@ import { pauseTitle } from './highlights.ts';
 import { chooseKeyLines } from './keyLines.ts';
 import type { UnmarkedCorrelation } from './marks.ts';
 import { nearestFinding } from './nearestFinding.ts';
-import { linesOfSession, otherEndOfConnection } from './otherEnds.ts';
+import { linesOfConnection, linesOfSession } from './otherEnds.ts';
 import { withRoutineMarked } from './routineHits.ts';
 
 /**
@@ -87,11 +87,12 @@ export async function withWhatHappened(
       ? { gc: answer.gc.map((verdict) => decidePause(verdict, { ensemblePauses: pauses, quiet })) }
       : {}),
   };
-  const otherEnd = await otherEndOfConnection(pivot, cluster, snapshot);
+  const ofConnection = await linesOfConnection(extended.pivot, cluster, snapshot);
   const ofSession = disruption ? await linesOfSession(pivot, disruption, cluster) : [];
   if (incident?.traffic) {
-    const asked = [extended.pivot.member?.myid, otherEnd.learner].filter((myid) => myid !== undefined);
-    extended.incident = { ...incident, traffic: trafficNear(incident.traffic, at, asked) };
+    const asked = [extended.pivot.member?.myid, ofConnection.learner].filter((myid) => myid !== undefined);
+    const lostAt = ofConnection.followed?.query.at ?? at;
+    extended.incident = { ...incident, traffic: trafficNear(incident.traffic, lostAt, asked) };
     if (window.notes)
       extended.window = { ...window, notes: window.notes.filter((note) => note !== window.tcpNote) };
   }
@@ -109,8 +110,8 @@ export async function withWhatHappened(
   const explained = { ...extended, state, ...(nearest && { nearestFinding: nearest }), ...lines, logs };
   return {
     ...withOmissions(explained, omissionNotes(nearbyIncidents, span)),
-    relatedLines: [...otherEnd.lines, ...ofSession],
-    learnerAddress: otherEnd.address,
+    ofConnection,
+    ofSession,
   };
 }
 

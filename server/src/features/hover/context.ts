@@ -16,6 +16,8 @@ export interface HoverContext {
   readonly zones: readonly string[];
   /** Builds a link that shows all logs around the time of a 0-based line. Absent without editor support. */
   readonly correlateLink?: (line: number) => string;
+  /** Builds a link to all references to the token at a position. Absent without editor support. */
+  readonly referencesLink?: (line: number, character: number) => string;
   /** Present if the logs were searched for the session. */
   readonly sessions?: HoverSessions;
   /** The 1-based number of the packet on this line. Present only in a capture. */

@@ -63,7 +63,7 @@ function render(
     case 'timestamp':
       return explainTimestamp(token.stamp, recordContext, context);
     case 'endpoint':
-      return explainEndpoint(token, recordContext?.record.stamp, context);
+      return explainEndpoint(token, line, recordContext?.record.stamp, context);
     case 'fact':
       return explainFact(token.explanation, line, recordContext, context);
   }

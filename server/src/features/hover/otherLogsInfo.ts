@@ -1,19 +1,9 @@
-import type { ConnectionsAround } from '../../correlation/connections/connectionsAround.ts';
-import type { ConnectionHistory } from '../../facts/links/connectionHistory.ts';
 import type { PacketSelection } from '../../protocol/wireshark.ts';
 import type { AddressOwner } from '../../workspace/nodes/addressBook.ts';
 import type { EpochInfo } from './epoch.ts';
 import type { PauseRank } from './pauseRank.ts';
 import type { PingGc } from './pingDelay.ts';
-
-/**
- * The tcpmon samples and packets of a connection. `skippedNote` names the logs that were skipped, or is ''.
- */
-export interface ConnectionDetails extends ConnectionsAround {
-  readonly skippedNote: string;
-  /** The same connection in a packet capture. */
-  readonly packets?: ConnectionHistory;
-}
+import type { ConnectionDetails } from './queryConnection.ts';
 
 /** The information from other logs that a hover shows. Fields that do not apply to the token are absent. */
 export interface OtherLogsInfo {

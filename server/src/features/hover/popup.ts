@@ -1,6 +1,6 @@
 import { textWidth } from '../../protocol/textWidth.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
-import { card } from '../text/markdown.ts';
+import { card, type LinkedRow } from '../text/markdown.ts';
 
 /**
  * Options for a hover of limited size. Used for VS Code, whose hover is 750 × 250 px and scrolls beyond that.
@@ -18,6 +18,8 @@ export interface Card {
   readonly remark?: string;
   readonly links?: readonly string[];
   readonly rows: readonly PopupRow[];
+  /** They follow `rows`, and are never cut, so they must be few and short. */
+  readonly linkedRows?: readonly LinkedRow[];
   readonly notes?: readonly string[];
   /** Shown before the notes if there is space. */
   readonly optionalNotes?: readonly string[];
@@ -30,12 +32,13 @@ export function renderCard(fullCard: Card, popup: Popup | undefined): string {
     title,
     remark = '',
     rows,
+    linkedRows = [],
     notes = [],
     optionalNotes = [],
     links,
     footer,
   } = popup ? fitToPopup(fullCard) : fullCard;
-  const body = card(title, remark, rows, [...optionalNotes, ...notes], links);
+  const body = card(title, remark, [...rows, ...linkedRows], [...optionalNotes, ...notes], links);
   return footer === undefined ? body : `${body}\n\n${footer}`;
 }
 
@@ -71,8 +74,14 @@ function fitToPopup(fullCard: Card): Card {
   return content;
 }
 
+const allRowsOf = ({ rows, linkedRows = [] }: Card): PopupRow[] => [
+  ...rows,
+  ...linkedRows.map(([label, phrases]): PopupRow => [label, phrases.map(({ text }) => text).join('')]),
+];
+
 function heightOf(content: Card): number {
-  const { title, remark = '', links = [], rows, notes = [], optionalNotes = [], footer } = content;
+  const { title, remark = '', links = [], notes = [], optionalNotes = [], footer } = content;
+  const rows = allRowsOf(content);
   const heading = [title, remark, ...links.map((link) => link.split('](', 1)[0])].join(' · ');
   const width = valueColumns(rows);
   const heights = [
@@ -105,7 +114,7 @@ function withoutOptional(content: Card): Card | undefined {
 
 /** Joins consecutive short rows into one line. */
 function withRowsJoined(content: Card): Card | undefined {
-  const width = valueColumns(content.rows);
+  const width = valueColumns(allRowsOf(content));
   const rows: PopupRow[] = [];
   for (const [label, value] of content.rows) {
     const previous = rows.at(-1);
@@ -122,7 +131,7 @@ function withRowsJoined(content: Card): Card | undefined {
  */
 function withLongestCut(content: Card, minLines: number): Card | undefined {
   const { rows, notes = [] } = content;
-  const width = valueColumns(rows);
+  const width = valueColumns(allRowsOf(content));
   const lines = [
     ...rows.map(([, value]) => lineCountOf(value, width)),
     ...notes.map((note) => lineCountOf(note, COLUMNS)),

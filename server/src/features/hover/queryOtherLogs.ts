@@ -1,12 +1,9 @@
 import { readZxid } from '../../zookeeper/ids.ts';
-import { connectionsAround } from '../../correlation/connections/connectionsAround.ts';
-import { connectionHistory } from '../../facts/links/connectionHistory.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import { incidentsIfReady } from '../../incidents/incidents.ts';
 import type { Clock } from '../../log/clock.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
 import { waitUpTo } from '../../reading/promises.ts';
-import { clocksByUri } from '../../workspace/clocks/datedLogs.ts';
 import { ensembleOfLog } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -15,6 +12,7 @@ import { findEpoch } from './epoch.ts';
 import type { OtherLogsInfo } from './otherLogsInfo.ts';
 import { rankPause } from './pauseRank.ts';
 import { gcDuringPing } from './pingDelay.ts';
+import { queryConnection } from './queryConnection.ts';
 
 type LocatedToken = NonNullable<ReturnType<typeof tokenAt>>;
 
@@ -31,21 +29,11 @@ export async function queryOtherLogs(
   };
   const stamp = recordContext?.record.stamp;
   if (token.kind === 'endpoint' && stamp !== undefined && Number.isFinite(stamp)) {
-    const { endpoint: end, peer } = token;
-    const at = log.clock.toInstant(stamp);
-    const query = { end, at, ...(peer ? { peer } : {}) };
-    const pendingDetails = snapshot.complete().then(async (all) => {
-      const dated = await all.datedLogs();
-      const logs = dated.map((entry) => entry.log);
-      const [around, packets] = await Promise.all([
-        connectionsAround(logs, clocksByUri(dated), query),
-        // An unreadable capture is already reported in the list of logs.
-        connectionHistory(dated, query).catch(() => undefined),
-      ]);
-      return { ...around, skippedNote: all.skippedNote, ...(packets ? { packets } : {}) };
-    });
-    const [connection, ensemble] = await Promise.all([pendingDetails, snapshot.ensemble()]);
-    const server = (ensembleOfLog(ensemble, log.uri) ?? ensemble).addresses.serverAt(formatEndpoint(end));
+    const address = { token, uri: log.uri, at: log.clock.toInstant(stamp) };
+    const connection = await queryConnection(address, await snapshot.complete());
+    const ensemble = await snapshot.ensemble();
+    const { addresses } = ensembleOfLog(ensemble, log.uri) ?? ensemble;
+    const server = addresses.serverAt(formatEndpoint(token.endpoint));
     return { ...base, connection, ...(server && { server }) };
   }
   if (token.kind === 'zxid' && token.zxid !== 0n && token.zxid < 1n << 63n) {

@@ -1,3 +1,4 @@
+import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import type { PacketSelection } from '../../protocol/wireshark.ts';
 
@@ -33,11 +34,30 @@ export const table = (header: readonly string[], rows: readonly (readonly string
     .map((cells) => `|${cells.map((cell) => (cell === '' ? ' |' : ` ${cell} |`)).join('')}`)
     .join('\n');
 
-type LabelledValue = readonly [label: string, value: string, ...unknown[]];
+/** A part of a sentence. `text` is plain, and `link` is one of our command links. */
+export interface Phrase {
+  readonly text: string;
+  readonly link?: string;
+}
+
+export type LinkedRow = readonly [label: string, value: readonly Phrase[]];
+
+/** Escapes the texts of some phrases, and adds their links. */
+export const renderPhrases = (phrases: readonly Phrase[]): string =>
+  phrases
+    .map(({ text, link }) =>
+      link === undefined ? escapeMarkdown(text) : `[${escapeMarkdown(text)}](${link})`,
+    )
+    .join('');
+
+type LabelledValue = readonly [label: string, value: string | readonly Phrase[], ...unknown[]];
 
 /** Builds a two-column table without a header, and escapes its cells. */
 function rowsTable(rows: readonly LabelledValue[]): string {
-  const cells = rows.map(([label, value]) => [renderLabel(label), escapeMarkdown(value)]);
+  const cells = rows.map(([label, value]) => [
+    renderLabel(label),
+    typeof value === 'string' ? escapeMarkdown(value) : renderPhrases(value),
+  ]);
   return rows.length === 0 ? '' : table(['', ''], cells);
 }
 
@@ -80,6 +100,10 @@ export const correlateLink = (uri: string, line: number): string =>
 /** Builds a VS Code command link to all references to a token. Columns count UTF-16 units. */
 export const referencesLink = (uri: string, line: number, character: number): string =>
   commandLink(REFERENCES_COMMAND, { uri, line, character });
+
+/** Builds a VS Code command link that opens a 0-based line, also in a file that has to be decoded. */
+export const openLineLink = ({ uri, line }: LineLocation): string =>
+  commandLink('logLens.openLine', { uri, line });
 
 export const historyLink = (id: string): string => commandLink('logLens.showSessionHistory', { id });
 

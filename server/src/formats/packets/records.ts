@@ -118,6 +118,7 @@ export function segmentOn(text: string): TcpSegment | undefined {
     // A reset always has window 0, which does not mean a full buffer.
     hasZeroWindow: window === '0' && !isReset,
     isRetransmission: retransmission !== undefined,
+    opens: flags.includes('S'),
     ends: endingFlagIn(flags),
   };
 }

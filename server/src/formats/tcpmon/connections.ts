@@ -14,7 +14,7 @@ export const connectionReader = (parser: () => Parser, isSelfContained: boolean)
   reader: () => {
     const parse = parser();
     return (line) => {
-      // Only eight of a socket's 53 lines are needed, and searching for a word is cheaper than parsing.
+      // Only four of a socket's 53 lines are needed, and searching for a word is cheaper than parsing.
       if (isSelfContained && !NEEDED_FIELD.test(line)) return undefined;
       const sample = parse(line);
       return sample?.measurement === 'tcp' && sample.tags.length > 0 ? socketOf(sample) : undefined;
@@ -55,9 +55,7 @@ function socketOf(sample: Sample): SocketSample {
     const field = lookUp(FIELDS, name);
     const number = Number(value);
     if (name === 'State') values.state = stateName(unquoted(value)).replace(/^TCP_/, '');
-    // Values that ss did not print are exported as 0. None of these fields is ever 0 on a live connection.
-    else if (field && Number.isFinite(number) && (number > 0 || FIELDS_WITH_REAL_ZERO.has(field)))
-      values[field] = number;
+    else if (field && Number.isFinite(number)) values[field] = number;
   }
   return {
     stamp: sample.stamp,
@@ -69,22 +67,8 @@ function socketOf(sample: Sample): SocketSample {
 
 const FIELDS: Readonly<Record<string, Exclude<keyof ConnectionValues, 'state'>>> = {
   RetransTotal: 'retransmitted',
-  Rto: 'rtoMs',
-  Rtt: 'rttMs',
-  Cwnd: 'cwnd',
   SendQ: 'unackedBytes',
   RecvQ: 'unreadBytes',
-  Lastrcv: 'lastReceivedMs',
 };
 
 const NEEDED_FIELD = new RegExp(`\\b(?:State|${Object.keys(FIELDS).join('|')})\\b`);
-
-/**
- * Fields for which 0 is a real value. ss prints the queues of every socket, and a counter needs its starting
- * value.
- */
-const FIELDS_WITH_REAL_ZERO = new Set<keyof ConnectionValues>([
-  'unackedBytes',
-  'unreadBytes',
-  'retransmitted',
-]);

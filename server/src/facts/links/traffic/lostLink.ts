@@ -1,8 +1,8 @@
 import { endpointsIn, formatEndpoint } from '../../../log/endpoint.ts';
-import { type Interval, shift, type Span } from '../../../log/instant.ts';
+import { type Instant, type Interval, shift, type Span } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { isQuorumPort, portOf, quorumPorts } from '../../../log/ports.ts';
-import { isSameLine } from '../../../protocol/lineLocation.ts';
+import { isSameLine, type LineLocation } from '../../../protocol/lineLocation.ts';
 import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.ts';
 import { type Cluster, type Server, timeoutAt, troublesBetween } from '../../cluster.ts';
 import { failedWith } from '../../messages/stackTrace.ts';
@@ -10,8 +10,9 @@ import type { TroubleMessage } from '../../messages/troubleMessage.ts';
 import { peerReportOf, type ServerOutage } from '../../outages/outages.ts';
 import { linesOf } from '../dropouts.ts';
 import { leaderLinkOf } from '../leaderLink.ts';
+import type { LinkLine } from '../linkLines.ts';
 import { quorumPortsOf } from '../quorumPorts.ts';
-import { type ByEnd, type End, type LastTimeout, maxBy, significantMs } from './direction.ts';
+import { type ByEnd, byEnd, type End, type LastTimeout, maxBy, significantMs } from './direction.ts';
 
 /** What the server logs say about a lost quorum connection. */
 export interface LostLink {
@@ -51,6 +52,19 @@ export function timedOutLinkIn(span: Interval, learner: Server, cluster: Cluster
     if (trouble) return linkFrom([{ writer, trouble }], learner, writer, cluster);
   }
   return undefined;
+}
+
+/** Describes the loss that some lines report. Undefined unless both of its servers are known. */
+export function lostLinkIn(
+  lines: readonly LinkLine[],
+  myids: ByEnd<number | undefined>,
+  cluster: Cluster,
+): LostLink | undefined {
+  const { leader, learner } = byEnd((end) =>
+    cluster.members.find(({ myid }) => myid !== undefined && myid === myids[end]),
+  );
+  const losses = lines.flatMap((line) => lossLinesAt(line, cluster));
+  return learner && leader && linkFrom(losses, learner, leader, cluster);
 }
 
 /** Finds the leader's line about a reset, after which the learner went on waiting until its timeout. */
@@ -140,15 +154,15 @@ function linesAbout(outage: ServerOutage, cluster: Cluster): LossLine[] {
     ...(lostRole.role === 'leading' ? [] : [lost, leaderLine]),
     report && { ...report.location, at: report.loggedAt },
     ...(dropout ? linesOf(dropout) : []),
-  ].flatMap((line) => {
-    if (!line) return [];
-    return cluster.servers.flatMap((writer) =>
-      troublesBetween(writer, { from: line.at, to: line.at })
-        .filter((trouble) => isSameLine(trouble, line) && /^lea(?:rn|d)er-/.test(trouble.category))
-        .map((trouble) => ({ writer, trouble })),
-    );
-  });
+  ].flatMap((line) => (line ? lossLinesAt(line, cluster) : []));
 }
+
+const lossLinesAt = (line: LineLocation & { readonly at: Instant }, { servers }: Cluster): LossLine[] =>
+  servers.flatMap((writer) =>
+    troublesBetween(writer, { from: line.at, to: line.at })
+      .filter((trouble) => isSameLine(trouble, line) && /^lea(?:rn|d)er-/.test(trouble.category))
+      .map((trouble) => ({ writer, trouble })),
+  );
 
 /** A packet or a sample. `socket` is the learner's, which identifies the connection. */
 export interface Observation {

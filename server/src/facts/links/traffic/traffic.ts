@@ -190,12 +190,15 @@ const OUTCOME_WORDS: Readonly<Record<TrafficOutcome, (figures: string) => string
   unknown: (figures) => figures || t('the data does not show what happened'),
 };
 
-export function directionText({ from, to, outcome, sign, text }: Direction): string {
+/** Says what happened to the packets of a direction: `lost, 0 of 11 packets arrived`. */
+export function outcomeText({ outcome, sign, text }: Reading): string {
+  if (sign === 'missing') return t('lost or delayed, {0}', text);
   // Packets that arrived would not read as lost.
-  const ofOutcome = sign === 'dropped-by-host' ? text : OUTCOME_WORDS[outcome](text);
-  const words = sign === 'missing' ? t('lost or delayed, {0}', text) : ofOutcome;
-  return t('{0}: {1}', `${serverName(from)} → ${serverName(to)}`, words);
+  return sign === 'dropped-by-host' ? text : OUTCOME_WORDS[outcome](text);
 }
+
+export const directionText = (direction: Direction): string =>
+  t('{0}: {1}', `${serverName(direction.from)} → ${serverName(direction.to)}`, outcomeText(direction));
 
 export const directionEvidence = (direction: Direction): Evidence | undefined =>
   asEvidence(direction.at, directionText(direction));
