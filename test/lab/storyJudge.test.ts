@@ -344,7 +344,7 @@ describe('the judge of a mark', () => {
     ['the other end', [log('zk3', { line: 31, isOtherEnd: true }), log('zk2', { line: 5 })], true, ['right']],
     ['another line of that log', [log('zk3', { line: 25 })], true, ['false']],
     ['no mark in that log', [log('zk3')], true, ['absent']],
-    ['an end in a third log', [log('zk2', { line: 5, isOtherEnd: true })], true, ['false']],
+    ['an end in a third log', [log('zk2', { line: 5, isOtherEnd: true })], true, ['false', 'absent']],
     ['the nearest line, if no id is logged', [log('zk3', { line: 25 })], false, []],
     ['a wrong end, if no id is logged', [log('zk3', { line: 25, isOtherEnd: true })], false, ['false']],
   ];
@@ -354,6 +354,18 @@ describe('the judge of a mark', () => {
         judgeOtherEnd({ logs }, { ...pair, isNamed }).map(({ verdict }) => verdict),
         verdicts,
       ));
+
+  it('judges both servers from a packet', () => {
+    const to = ['zk2/zookeeper/zookeeper.log:7', ...pair.to];
+    const judgements = judgeOtherEnd(
+      { logs: [log('zk2', { line: 7 }), log('zk3', { line: 25 })] },
+      { ...pair, to },
+    );
+    assert.deepEqual(
+      judgements.map(({ verdict }) => verdict),
+      ['right', 'false'],
+    );
+  });
 });
 
 describe('the judge of a story', () => {

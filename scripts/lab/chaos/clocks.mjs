@@ -1,9 +1,8 @@
 // The clocks of the lab's hosts. A step changes only what a host's programs read, through host/steppedClock.c.
 import { writeFileSync } from 'node:fs';
+import { packetOffsets } from './capture.mjs';
 
 const OFFSET_FILE = '/srv/clock-offset';
-const PCAP_HEADER_BYTES = 24;
-const PACKET_HEADER_BYTES = 16;
 
 export class Clocks {
   /** @type {import('./truth.mjs').Step[]} */
@@ -32,12 +31,10 @@ export class Clocks {
 
   /** Puts a capture on its host's clock, because the kernel has dated its packets. @param {string} name @param {Buffer} pcap */
   shiftCapture(name, pcap) {
-    let start = PCAP_HEADER_BYTES;
-    while (start + PACKET_HEADER_BYTES <= pcap.length) {
+    for (const start of packetOffsets(pcap)) {
       const seconds = pcap.readUInt32LE(start);
       const at = seconds * 1000 + pcap.readUInt32LE(start + 4) / 1000;
       pcap.writeUInt32LE(seconds + this.offsetMs(name, at) / 1000, start);
-      start += PACKET_HEADER_BYTES + pcap.readUInt32LE(start + 8);
     }
     return pcap;
   }

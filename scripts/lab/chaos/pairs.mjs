@@ -1,5 +1,8 @@
 // Finds the lines of a kept story that are about one connection or session. All hosts share the machine's clock, so a
 // follower's connection is exactly the one that a leader accepted while it followed.
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { choosePacket } from './capture.mjs';
 import { CLIENT_LOG, linesOf, SERVER_LOG } from './keptStory.mjs';
 
 /**
@@ -8,13 +11,14 @@ import { CLIENT_LOG, linesOf, SERVER_LOG } from './keptStory.mjs';
  *
  * @typedef {object} Pair
  * @property {string} from the line to ask from
- * @property {string[]} to the lines of which Correlate must mark one
+ * @property {string[]} to the lines of which Correlate must mark one in each of their files
  * @property {boolean} isNamed false if one end does not name what they share, so that no other end is owed
  */
 
 /** Each pair takes one question, so a story's further ones are not judged. */
 const MAX_CONNECTIONS = 4;
 const MAX_SESSIONS = 2;
+const CAPTURE = 'quorum.pcap';
 /** The lines about one closed connection follow each other within this time. */
 const CLOSING_MS = 100;
 
@@ -47,8 +51,8 @@ function lostLeaders(lines) {
   });
 }
 
-/** @param {Map<string, Line[]>} servers @returns {Pair[]} */
-function connectionPairs(servers) {
+/** Lists the first connections whose loss both ends logged. @param {Map<string, Line[]>} servers */
+function lostConnections(servers) {
   const accepted = [...servers.values()].flatMap(acceptedConnections);
   const connections = [...servers].flatMap(([host, lines]) =>
     lostLeaders(lines).flatMap(({ from, exception }) => {
@@ -56,13 +60,23 @@ function connectionPairs(servers) {
       return onLeader ? { exception, onLeader } : [];
     }),
   );
-  return connections
-    .sort((one, other) => one.exception.at - other.exception.at)
-    .slice(0, MAX_CONNECTIONS)
-    .flatMap(({ exception, onLeader }) => [
-      { from: exception.place, to: placesOf(onLeader.warnings), isNamed: true },
-      { from: onLeader.goodbye.place, to: [exception.place], isNamed: true },
-    ]);
+  return connections.sort((one, other) => one.exception.at - other.exception.at).slice(0, MAX_CONNECTIONS);
+}
+
+/** @returns {Pair[]} */
+const serverPairs = ({ exception, onLeader }) => [
+  { from: exception.place, to: placesOf(onLeader.warnings), isNamed: true },
+  { from: onLeader.goodbye.place, to: [exception.place], isNamed: true },
+];
+
+/** Starts from a packet of a connection, in the capture of the host that logged a line. @returns {Pair[]} */
+function packetPairs({ exception, onLeader }, { place }, logs) {
+  const file = `${place.split('/')[0]}/${CAPTURE}`;
+  if (!existsSync(join(logs, file))) return [];
+  const socket = handlerOf(onLeader.goodbye).split('/').at(-1);
+  const number = choosePacket(readFileSync(join(logs, file)), socket);
+  const to = placesOf([exception, ...onLeader.warnings]);
+  return number ? [{ from: `${file}:${number}`, to, isNamed: true }] : [];
 }
 
 /** kazoo logs no session id. @param {Map<string, Line[]>} servers @param {Truth} truth @returns {Pair[]} */
@@ -82,5 +96,13 @@ function sessionPairs(servers, truth, logs) {
 export function findPairs(truth, logs) {
   const hosts = Object.keys(truth.modeChanges);
   const servers = new Map(hosts.map((host) => [host, linesOf(logs, host, SERVER_LOG, truth)]));
-  return [...connectionPairs(servers), ...sessionPairs(servers, truth, logs)];
+  const connections = lostConnections(servers);
+  const first = connections.at(0);
+  const last = connections.at(-1);
+  return [
+    ...connections.flatMap(serverPairs),
+    ...(first ? packetPairs(first, first.exception, logs) : []),
+    ...(last ? packetPairs(last, last.onLeader.goodbye, logs) : []),
+    ...sessionPairs(servers, truth, logs),
+  ];
 }

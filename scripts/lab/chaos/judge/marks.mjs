@@ -13,8 +13,15 @@ const markOf = ({ uri, marked }) => `${uri.split('/').slice(-3).join('/')}:${mar
 export function judgeMark({ logs }, { to, isNamed }) {
   const marking = logs.filter(({ marked }) => marked);
   const claimed = marking.filter(({ marked }) => marked.isOtherEnd).map(markOf);
-  const inOwedLog = marking.map(markOf).filter((mark) => isNamed && fileOf(mark) === fileOf(to[0]));
-  const marks = [...new Set([...claimed, ...inOwedLog])];
-  if (marks.length === 0) return isNamed ? [absent(`a mark on ${to[0]}`)] : [];
-  return marks.map((mark) => check(to.includes(mark), `it marks ${mark}`, `the other end is ${to[0]}`));
+  const owedFiles = isNamed ? [...new Set(to.map(fileOf))] : [];
+  const inOwedLogs = marking.map(markOf).filter((mark) => owedFiles.includes(fileOf(mark)));
+  const marks = [...new Set([...claimed, ...inOwedLogs])];
+  const rightIn = (file) => to.find((place) => fileOf(place) === file) ?? to[0];
+  const unmarked = owedFiles.filter((file) => !marks.some((mark) => fileOf(mark) === file));
+  return [
+    ...marks.map((mark) =>
+      check(to.includes(mark), `it marks ${mark}`, `the other end is ${rightIn(fileOf(mark))}`),
+    ),
+    ...unmarked.map((file) => absent(`a mark on ${rightIn(file)}`)),
+  ];
 }
