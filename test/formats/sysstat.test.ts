@@ -130,3 +130,30 @@ describe('a report of sysstat', () => {
     assert.match(err, /binary data of sysstat; convert it on its host with .*sar -A -t -f FILE/);
   });
 });
+
+describe('a row of sar in Correlate', () => {
+  const markAt = async (time: string, report: string): Promise<number | undefined> => {
+    const files = {
+      'zk-1/zookeeper.log': serverLog(1, `${time} WARN Follower: Exception when following the leader`),
+      'zk-1/sar.txt': report,
+    };
+    const { out } = await run(files, 'correlate', '.', '--at', 'zk-1/zookeeper.log:1', '--json');
+    return (JSON.parse(out) as Correlation).logs.find(({ uri }) => uri.includes('sar.txt'))?.marked?.line;
+  };
+  const report = swapping(
+    '2026-03-02',
+    '10:00:01',
+    '10:10:01',
+    '10:20:01',
+    '10:30:01',
+    '14:00:01',
+    '14:10:01',
+  );
+
+  it('covers the interval before its time', async () => {
+    assert.equal(await markAt('10:10:04', report), 5);
+    assert.equal(await markAt('10:00:30', report), 4);
+  });
+
+  it('covers no gap in the report', async () => assert.equal(await markAt('10:31:00', report), 6));
+});

@@ -11,6 +11,7 @@ import { ProbedHeaders } from '../reading/around/probedHeaders.ts';
 import { readAroundUnindexed } from '../reading/around/readAroundUnindexed.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
+import { withCoveringRow } from './coveringRow.ts';
 import { describeAnswer, emptyAnswer, type LogAnswer, toLogHits } from './logAnswer.ts';
 import type { SkippedArchives, CorrelationQuery } from './query.ts';
 
@@ -70,7 +71,7 @@ async function findRecordsAround(
   if (records.isNarrowed) damage.push(t('too many sockets, so only those on the quorum ports were searched'));
   const answer = describeAnswer(datedLog, query, stampWindow, records, damage);
   if (probed) answer.provisional = true;
-  return answer;
+  return probed ? answer : withCoveringRow(answer, datedLog, stampWindow, records, control);
 }
 
 /** Converts the query to the log's own clock. */

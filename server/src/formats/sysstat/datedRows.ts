@@ -10,7 +10,8 @@ const UNTIMED_HEADING = /^# +Time(?=\s)/;
 const NUMBER = /^-?\d[\d.,]*[%BkMGT]?$/;
 /** A row of averages, in any language. */
 const AVERAGE = /^[^\d\s]{1,20}[:：]\s/;
-const EVENT = /^(?:LINUX RESTART|COM )/;
+/** A row that is no measurement. */
+export const EVENT = /^(?:LINUX RESTART|COM )/;
 /** Daylight saving time and a step of the clock set it back by less than this. */
 const MIN_MIDNIGHT_STEP_MS = 2 * HOUR_MS;
 

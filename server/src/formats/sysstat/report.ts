@@ -6,7 +6,7 @@ import { DAY_MS, HOUR_MS } from '../../protocol/units.ts';
 import type { Recognised } from '../recognised.ts';
 import { genericLog } from '../timed/index.ts';
 import { bannerOn, midnightOf } from './banner.ts';
-import { DatedRows } from './datedRows.ts';
+import { DatedRows, EVENT } from './datedRows.ts';
 
 /** A report of sar, pidstat or mpstat. Its dialect reads the lines of {@link DatedRows}. */
 export interface SysstatReport {
@@ -70,6 +70,7 @@ function dialectOf(order: DayOrder['name'], isUtc: boolean): Dialect {
     name: 'sysstat report',
     timeBase: isUtc ? 'utc' : 'local',
     resolution: 1_000,
+    isAverage: ({ message }) => !EVENT.test(message),
     hasUniformHeaders: true,
     headerFinder: () => ({
       stampAt: (bytes, start, end) =>
