@@ -20,7 +20,7 @@ export interface Note {
 const MAX_BYTES = 256 << 10;
 const MAX_NOTES = 200;
 const CONCURRENCY = 8;
-const EXTENSIONS = new Set(['.txt', '.csv', '.tsv', '.text', '']);
+const EXTENSIONS = new Set(['.txt', '.csv', '.tsv', '.text', '.log', '.out', '']);
 
 const cachedNote = cached(({ uri }: Unusable) => readNote(uri).catch(() => undefined));
 

@@ -35,6 +35,10 @@ export interface SessionAnswer {
   deleted?: { count: number; latest: (LineLocation & { path: string; instant: number })[] };
   /** Its ephemeral znodes, as far as transactions and snapshots show them: their number, and the first ten. */
   owned?: { count: number; paths: string[] };
+  /** The lines of logs and notes that name it, and are no step of `logs.life`. Only a history has them. */
+  otherLines?: SessionLine[];
+  /** How many more such lines there are. */
+  omittedLines?: number;
   timeout?: { requestedMs?: number; negotiatedMs: number };
   /**
    * The session's disruptions, in time order. Absent if the logs were not analysed, because there are none or
@@ -43,6 +47,12 @@ export interface SessionAnswer {
   disruptions?: SessionDisruption[];
   /** Present if `disruptions` has only the latest: how many came before them, and when. */
   earlierDisruptions?: { count: number; from: number; to: number; atLeast?: true };
+}
+
+/** A line that names a session. A line of prose has no time. */
+export interface SessionLine extends LineLocation {
+  instant?: number;
+  text: string;
 }
 
 /** How a disruption ended. `refused` means that the client had not reconnected when its log ends. */
@@ -75,6 +85,8 @@ export interface SessionInLogs {
   omissions?: string[];
   /** The server that created the session. Absent if no log or configuration has a server with that id. */
   mintedBy?: { name: string; myid?: number; addresses: string[]; logs: string[] };
+  /** In place of `mintedBy`: the myids that end in the id's first byte, if there are several. */
+  possibleMyids?: number[];
   /** Why there is no `roleStart`, as a sentence without its full stop. */
   noRoleStart?: string;
   /** The origin of `stampMs`: when the creating server's host booted, or when its wall clock was last set. */
@@ -149,6 +161,8 @@ export interface ListedSession {
   client?: string;
   /** The low 8 bits of the id of the server that created it. */
   myid: number;
+  /** As in {@link SessionInLogs}. */
+  possibleMyids?: number[];
   logs: number;
   lines: number;
   first?: SessionLocation;

@@ -27,7 +27,8 @@ export async function findBurstOrigin(
 function findCreator(ids: readonly bigint[], { members, size }: Cluster): Server | undefined {
   const myid = only([...new Set(ids.map((id) => readSessionId(id).myid))]);
   if (myid === undefined || size <= 1) return undefined;
-  return members.find((member) => member.myid === myid);
+  // An id holds only the low eight bits of a myid.
+  return only(members.filter((member) => member.myid !== undefined && (member.myid & 0xff) === myid));
 }
 
 async function findClientHost(

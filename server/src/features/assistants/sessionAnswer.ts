@@ -5,6 +5,7 @@ import { outputStyleFor } from '../render/incidentBlocks.ts';
 import { disruptionBlocks } from '../render/verdictEntry.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { withDisruptions } from '../sessions/disruptions.ts';
+import { withOtherLines } from '../sessions/otherLines.ts';
 import { explainSessionId } from '../sessions/session.ts';
 import { isFault, sessionText, zoneOfSession } from '../sessions/sessionText.ts';
 import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
@@ -24,7 +25,8 @@ export async function sessionAnswer(context: ToolContext, input: ToolInput): Pro
   const lookup = { catalogue, nameOf: names.nameOf };
   const decoded = explainSessionId(id, lookup);
   if (!decoded) return '';
-  const { shown } = await prepareForDisplay(await withDisruptions(decoded, snapshot), snapshot, false);
+  const explained = await withOtherLines(await withDisruptions(decoded, snapshot), snapshot, control.signal);
+  const { shown } = await prepareForDisplay(explained, snapshot, false);
   const { disruptions = [], earlierDisruptions, ...answer } = shown;
   const zone = zoneOfSession(answer, lookup);
   const [summary = '', ...rest] = sessionText(answer, zone, names.nameOf).trimEnd().split('\n\n');

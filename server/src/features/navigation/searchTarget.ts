@@ -20,21 +20,38 @@ export interface SearchTarget {
    * Finds the target on a line of the user's notes, which are small text files next to the logs. Returns UTF-16
    * columns. Absent if notes are not searched for this kind of target.
    */
-  readonly findInNotes?: (line: string) => readonly { readonly start: number; readonly end: number }[];
+  readonly findInNotes?: FindOnLine;
+  /** Finds a session's number where no format marks it as an id, as in `held by 288232701816537088`. */
+  readonly findBareNumbers?: FindOnLine | undefined;
+}
+
+type FindOnLine = (line: string) => readonly { readonly start: number; readonly end: number }[];
+
+export function searchTargetOfSession(id: bigint): SearchTarget {
+  // A small number is too often something else.
+  const findBareNumbers = id >> 32n === 0n ? undefined : numberFinder(id);
+  return {
+    spellings: printedForms(id),
+    id,
+    isNamedBy: (other) =>
+      (other.kind === 'session' && other.id === id) ||
+      (other.kind === 'touches' && other.touches.some(({ session }) => session === id)),
+    ...(findBareNumbers && { findBareNumbers, findInNotes: findBareNumbers }),
+  };
+}
+
+/** Finds a 64-bit number in hex, or as a signed or unsigned decimal, unless it is part of a longer number. */
+function numberFinder(id: bigint): FindOnLine {
+  const hex = String.raw`(?<![\da-f])(?:0x)?0{0,8}${id.toString(16)}(?![\da-f])`;
+  const decimal = String.raw`(?<!\d)(?:${id}|${BigInt.asIntN(64, id)})(?!\d)`;
+  const pattern = new RegExp(`${hex}|${decimal}`, 'gi');
+  return (line) =>
+    [...line.matchAll(pattern)].map(({ 0: text, index }) => ({ start: index, end: index + text.length }));
 }
 
 /** Returns the search target for a token, or undefined if the token has no meaning in other logs. */
 export function searchTargetOf(token: Token): SearchTarget | undefined {
-  if (token.kind === 'session' && token.id !== 0n) {
-    const { id } = token;
-    return {
-      spellings: printedForms(id),
-      id,
-      isNamedBy: (other) =>
-        (other.kind === 'session' && other.id === id) ||
-        (other.kind === 'touches' && other.touches.some(({ session }) => session === id)),
-    };
-  }
+  if (token.kind === 'session' && token.id !== 0n) return searchTargetOfSession(token.id);
   if (token.kind === 'zxid' && token.zxid !== 0n) {
     const { zxid } = token;
     return {
@@ -66,7 +83,7 @@ export const searchTargetOfPath = (path: string): SearchTarget => ({
 });
 
 /**
- * Finds the tokens on a line that refer to the target. `columns` has the UTF-16 columns at which a spelling
+ * Finds the parts of a line that refer to the target. `columns` has the UTF-16 columns at which a spelling
  * was found.
  */
 export function mentionsOn(
@@ -77,8 +94,12 @@ export function mentionsOn(
 ): { start: number; end: number }[] {
   if (target.path !== undefined) return mentionsOfPath(target.path, line);
   const tokens = target.id === undefined ? dialect.tokens([line], 0) : (dialect.ids?.(line) ?? []);
-  return tokens.filter(
+  const named = tokens.filter(
     (token) =>
       columns.some((column) => token.start <= column && column < token.end) && target.isNamedBy(token),
   );
+  const bare = (target.findBareNumbers?.(line) ?? []).filter(
+    ({ start, end }) => !named.some((token) => token.start < end && start < token.end),
+  );
+  return [...named, ...bare].sort((a, b) => a.start - b.start);
 }

@@ -3,7 +3,7 @@ import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { epochOfStamp, formatUptime } from '../../zookeeper/ids.ts';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
-import type { SessionAnswer } from '../../protocol/session.ts';
+import type { ListedSession, SessionAnswer } from '../../protocol/session.ts';
 
 /** One part of a session id: its name, its hex digits, and what they mean. */
 export type IdPart = readonly [name: string, hex: string, meaning: string];
@@ -38,6 +38,13 @@ export function hashWarning({ logs }: SessionAnswer): string | undefined {
   return `⚠ ${count === 1 ? t('Same Java hash as 1 other session') : t('Same Java hash as {0} other sessions', count)}`;
 }
 
+/** Formats the myid in a session id: `1`, or `1 or 257`. */
+export const myidsText = ({
+  myid,
+  possibleMyids = [myid],
+}: Pick<ListedSession, 'myid' | 'possibleMyids'>): string =>
+  possibleMyids.map(String).reduce((before, next) => t('{0} or {1}', before, next));
+
 /** Formats a Java hash as unsigned hex: `0x0786d021`. */
 export const formatHash = (hash: number): string => `0x${(hash >>> 0).toString(16).padStart(8, '0')}`;
 
@@ -48,6 +55,7 @@ function splitId(id: string): [myid: string, timestamp: string, counter: string]
 }
 
 function myidText({ myid, isOfAnyServer, logs }: SessionAnswer, maxWidth: number): string {
+  if (logs?.possibleMyids) return myidsText({ myid, ...logs });
   const server = logs?.mintedBy;
   if (!server) return isOfAnyServer ? t('unknown: ZooKeeper 3.4.5 and earlier write ff here') : String(myid);
   const [name = '', address] = [...new Set([server.name, server.addresses[0]])].flatMap((text) =>

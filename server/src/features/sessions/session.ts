@@ -17,6 +17,7 @@ import type { SessionStepKind } from '../../log/session.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { HostBoot } from '../../workspace/sessions/hostBoots.ts';
 import type { CreatorRoles, RoleRecords } from '../../workspace/sessions/creatorRoles.ts';
+import { myidsText } from './decodedId.ts';
 
 /** The catalogue of the sessions in the logs, and the display names of those logs. */
 export interface SessionLookup {
@@ -99,7 +100,8 @@ function findInLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionIn
   const zone = ensemble.clocks.get(creator?.node.logs[0]?.uri ?? '')?.zone.name ?? 'UTC';
   const formatInstant = (ms: number): string => formatMoment(instant(ms), zone);
   const { myid, isOfAnyServer } = readSessionId(id);
-  const nameInId = isOfAnyServer ? t('an unknown server') : t('server {0}', myid);
+  const shared = sharedMyids(id, catalogue);
+  const nameInId = isOfAnyServer ? t('an unknown server') : t('server {0}', myidsText({ myid, ...shared }));
   const creatorName = creator ? memberName(creator) : nameInId;
   const toLocation = (at: Seen): SessionLocation => toSessionLocation(at, catalogue);
   const omissions = catalogueOmissions(catalogue, nameOf);
@@ -114,6 +116,7 @@ function findInLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionIn
           },
         }
       : {}),
+    ...shared,
     ...(seen
       ? {
           seen: {
@@ -140,6 +143,12 @@ function findInLogs(id: bigint, { catalogue, nameOf }: SessionLookup): SessionIn
     ],
     pending: catalogue.pending.map(({ uri }) => uri),
   };
+}
+
+/** Lists the servers that may have created a session, if its first byte fits several. */
+export function sharedMyids(id: bigint, catalogue: SessionCatalogue): Pick<SessionInLogs, 'possibleMyids'> {
+  const possibleMyids = catalogue.myidsEndingIn(readSessionId(id).myid);
+  return possibleMyids.length > 1 ? { possibleMyids } : {};
 }
 
 /** Converts the location of a line that mentions a session to its protocol form. */

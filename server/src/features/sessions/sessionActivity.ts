@@ -1,11 +1,12 @@
 import type { Cluster } from '../../facts/cluster.ts';
 import { withClientAddresses } from '../../facts/storage/writes.ts';
 import { znodesOfSession } from '../../facts/znodes/sessionZnodes.ts';
-import { searchLog } from '../../files/searchLog.ts';
 import { only } from '../../log/listsBy.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import { processName, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { findReferences } from '../navigation/references.ts';
+import { searchTargetOfSession } from '../navigation/searchTarget.ts';
 
 /** The maximum size of the other programs' logs that are searched for an id. */
 const MAX_SEARCH_BYTES = 16 << 20;
@@ -35,10 +36,6 @@ export async function sessionActivity(
 async function programThatNames(id: string, snapshot: Snapshot): Promise<string | undefined> {
   const logs = snapshot.otherLogs.filter(({ quoted }) => !quoted);
   if (logs.reduce((sum, { size }) => sum + size, 0) > MAX_SEARCH_BYTES) return undefined;
-  const names = new Set<string>();
-  for (const log of logs)
-    await searchLog(log, [Buffer.from(id)], (lines) => {
-      if (lines.length > 0) names.add(processName(originOf(log.uri, snapshot)));
-    });
-  return only([...names]);
+  const uris = new Set((await findReferences(logs, searchTargetOfSession(BigInt(id)))).map(({ uri }) => uri));
+  return only([...new Set([...uris].map((uri) => processName(originOf(uri, snapshot))))]);
 }

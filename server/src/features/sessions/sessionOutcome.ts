@@ -3,7 +3,7 @@ import { capitalised } from '../../facts/names.ts';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
-import type { SessionAnswer, SessionInLogs, SessionStep } from '../../protocol/session.ts';
+import type { SessionAnswer, SessionInLogs, SessionLine, SessionStep } from '../../protocol/session.ts';
 
 const CREATIONS: ReadonlySet<string> = new Set(['created', 'creation-committed']);
 const EXPIRIES: ReadonlySet<string> = new Set(['expired', 'expiry-committed']);
@@ -97,20 +97,27 @@ export const znodeText = (answer: SessionAnswer): string | undefined =>
   deletedText(answer) ??
   ownedText(answer);
 
-type HistoryStep = Pick<SessionStep, 'uri' | 'line' | 'instant' | 'words' | 'kind' | 'times' | 'doubt'>;
+/** A step in our `words`, or a line with its own `text`. A line of prose has no time. */
+type HistoryStep = Pick<SessionStep, 'uri' | 'line' | 'words' | 'kind' | 'times' | 'doubt'> &
+  Partial<Pick<SessionLine, 'instant' | 'text'>>;
 
-/** Returns the steps of a session's life, with its latest deletions among them. */
-export function historyOf({ logs, deleted }: SessionAnswer): HistoryStep[] {
+/** Returns the steps of a session's life, with its latest deletions and the other lines about it among them. */
+export function historyOf({ logs, deleted, otherLines = [] }: SessionAnswer): HistoryStep[] {
   const steps: HistoryStep[] = [...(logs?.life ?? [])];
-  for (const { path, ...line } of deleted?.latest ?? []) {
-    const position =
-      steps.findLastIndex((step) => step.instant <= line.instant || CREATIONS.has(step.kind)) + 1;
-    steps.splice(position, 0, {
+  const additions: HistoryStep[] = [
+    ...(deleted?.latest ?? []).map(({ path, ...line }) => ({
       ...line,
       kind: 'deleted',
       words: t('deleted {0}', quoteLog(path)),
       times: 1,
-    });
+    })),
+    ...otherLines.map((line) => ({ ...line, kind: 'line', words: '', times: 1 })),
+  ];
+  const timeOf = ({ instant: at }: HistoryStep): number => at ?? Infinity;
+  for (const addition of additions) {
+    const isBefore = (step: HistoryStep): boolean =>
+      timeOf(step) <= timeOf(addition) || CREATIONS.has(step.kind);
+    steps.splice(steps.findLastIndex(isBefore) + 1, 0, addition);
   }
   return steps;
 }

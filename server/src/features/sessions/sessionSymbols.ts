@@ -2,7 +2,8 @@ import { t } from '#translate';
 import { type SymbolInformation, SymbolKind } from 'vscode-languageserver-types';
 import { formatSessionId, readSessionId } from '../../zookeeper/ids.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
-import { countText } from './session.ts';
+import { myidsText } from './decodedId.ts';
+import { sharedMyids, countText } from './session.ts';
 import { creationMention } from './sessionDefinition.ts';
 
 /** The maximum number of results. The user can type another digit to narrow them. */
@@ -27,7 +28,7 @@ export function sessionSymbols(query: string, catalogue: SessionCatalogue): Symb
     const client = catalogue.ensemble.addresses.clientOf(hex);
     const origin = t(
       'session created on server {0} · {1}',
-      readSessionId(id).myid,
+      myidsText({ myid: readSessionId(id).myid, ...sharedMyids(id, catalogue) }),
       countText(seen.logs, seen.lines),
     );
     return [

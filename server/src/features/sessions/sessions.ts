@@ -1,7 +1,7 @@
 import { formatSessionId, readSessionId } from '../../zookeeper/ids.ts';
 import type { ListedSession, SessionsAnswer, SessionsParams } from '../../protocol/session.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
-import { toSessionLocation, type SessionLookup, catalogueNotes } from './session.ts';
+import { sharedMyids, toSessionLocation, type SessionLookup, catalogueNotes } from './session.ts';
 
 const DEFAULT_LIMIT = 1_000;
 /** The number of sessions looked up before yielding to other requests. */
@@ -34,6 +34,7 @@ export async function sessions(
       id: formatSessionId(id),
       ...(client !== undefined && { client }),
       myid: readSessionId(id).myid,
+      ...sharedMyids(id, catalogue),
       logs: seen?.logs ?? 0,
       lines: seen?.lines ?? 0,
       ...(seen?.first ? { first: toSessionLocation(seen.first, catalogue) } : {}),

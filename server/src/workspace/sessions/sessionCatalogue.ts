@@ -177,18 +177,24 @@ export class SessionCatalogue {
 
   /**
    * Returns the server that created a session. An id holds the low eight bits of the server's id. A
-   * standalone server always uses 1.
+   * standalone server always uses 1. Undefined if several servers share those bits.
    */
   creatorOf(id: bigint): Member | undefined {
     return this.#creatorWith(Number(id >> 56n));
   }
 
+  /** Lists the myids whose low eight bits are the first byte of a session id, in ascending order. */
+  myidsEndingIn(serverByte: number): number[] {
+    const myids = new Set(this.ensemble.members.flatMap(({ node }) => node.myid ?? []));
+    return [...myids].filter((myid) => (myid & 0xff) === serverByte).sort((a, b) => a - b);
+  }
+
   #creatorWith(serverByte: number): Member | undefined {
     const { members, parts } = this.ensemble;
     if (parts) return undefined;
-    const creator =
-      this.ensemble.memberWithId(serverByte) ??
-      members.find(({ node }) => node.myid !== undefined && (node.myid & 0xff) === serverByte);
+    const [myid, ...others] = this.myidsEndingIn(serverByte);
+    if (others.length > 0) return undefined;
+    const creator = myid === undefined ? undefined : this.ensemble.memberWithId(myid);
     if (creator || serverByte !== STANDALONE) return creator;
     const standalones = members.filter(({ periods }) => periods.some(({ role }) => role === 'standalone'));
     return standalones.length === 1 ? standalones[0] : undefined;
@@ -200,6 +206,7 @@ export class SessionCatalogue {
    */
   roleStartOf(id: bigint): RoleStart | string {
     const { stampMs, myid } = readSessionId(id);
+    if (this.myidsEndingIn(myid).length > 1) return t('unknown: the id fits several servers');
     const creator = this.rolesOf(myid);
     const logs = creator?.member.node.logs.filter(({ dialect }) => dialect.sessions !== undefined) ?? [];
     if (!creator || logs.length === 0) return t('unknown: no log of server {0} covers that time', myid);
