@@ -4,6 +4,7 @@ import { type Instant, type Interval, shift, type Span, stamp } from '../log/ins
 import { only } from '../log/listsBy.ts';
 import { offsetMinutes } from '../log/zone.ts';
 import { invalidTimeText, parseEnteredSpan, parseEnteredTime } from '../protocol/enteredTime.ts';
+import type { MissingDay } from '../protocol/methods.ts';
 import type { WrittenTime } from '../protocol/times/readTime.ts';
 import { possibleOffsetsOf } from '../protocol/times/zoneNames.ts';
 import { DAY_MS } from '../protocol/units.ts';
@@ -68,6 +69,7 @@ function onlyReading(text: string, readings: readonly ResolvedTime[]): ResolvedT
   const listed = days.length > MAX_LISTED_DAYS ? [days[0], '…', ...days.slice(1 - MAX_LISTED_DAYS)] : days;
   throw new CannotAnswer(
     t('The logs cover several days. Add one of these dates to "{0}": {1}.', text, listed.join(t(', '))),
+    { cause: { timeWithoutDay: text } satisfies MissingDay },
   );
 }
 

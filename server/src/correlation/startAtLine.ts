@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import { isNote } from '../files/discover.ts';
 import { toLineOfLog } from '../files/excerpts/documentLines.ts';
+import { findOriginal } from '../files/excerpts/findOriginal.ts';
 import { isFromOtherProgram, isLog, type LogFile } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { partAt } from '../files/partAt.ts';
@@ -15,7 +16,7 @@ import { type LineOfLog, resolveExportLine, resolveLine } from '../workspace/res
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { CorrelationStart } from './correlateLogs.ts';
 import { CannotAnswer } from './pivot.ts';
-import { timeInNotes } from './timeInNotes.ts';
+import { isTimelineEntry, timeInNotes } from './timeInNotes.ts';
 
 /**
  * Finds where a correlation from a 0-based line starts: at its record, or at its timestamp in any other text.
@@ -36,6 +37,11 @@ export async function startAtLine(
     throw new CannotAnswer(t('This line is not a single log message. Correlate from a line of {0}.', name));
   }
   const start = log && (await resolveLine(snapshot, log, line, control));
+  if (start && log.unsavedText !== undefined && uri.startsWith('untitled:')) {
+    const collected = snapshot.logs.filter((other) => other.unsavedText === undefined);
+    const original = await findOriginal(start.log, start.line, collected, control);
+    if (original) return { ...original, isCopy: true };
+  }
   if (start && !log.quoted && !isNote(uri)) return orOriginal(start, snapshot);
   const part = log && (await partAt(log, line, control));
   const ownLine = part ? toLineOfLog(part, line) : line;
@@ -45,10 +51,11 @@ export async function startAtLine(
   const lines = content?.split(/\r\n|\n|\r/, line + 1) ?? [];
   if (line >= lines.length) return start;
   const undatedScope = start ? 'line' : 'above';
-  const time = timeInNotes(lines, record ? 'dated' : undatedScope);
+  const continuesRecord = record !== undefined && !isTimelineEntry(lines[line] ?? '');
+  const time = timeInNotes(lines, continuesRecord ? 'dated' : undatedScope);
   if (time === undefined) return start;
   // Notes mix layouts, so a line that begins with a date may have been read as part of the record above.
-  return record && (lines[line] ?? '').indexOf(time) > MAX_HEADER_COLUMN ? start : { time };
+  return continuesRecord && (lines[line] ?? '').indexOf(time) > MAX_HEADER_COLUMN ? start : { time };
 }
 
 /** How long a correlation waits to learn which logs are copies. */

@@ -41,7 +41,21 @@ export async function zoneOfOpenLog(
   uri: string | undefined,
 ): Promise<ZoneSource | undefined> {
   const dated = uri === undefined ? undefined : await snapshot.datedLog(uri);
-  return dated && !dated.log.quoted && dated.log.dialect.timeBase !== 'none' ? dated.clock.zone : undefined;
+  if (!dated || dated.log.quoted || dated.log.dialect.timeBase === 'none') return undefined;
+  return shownZone(dated, snapshot);
+}
+
+/** Returns the time zone in which the editor shows a log. For tcpmon data and captures, that is the servers'. */
+export async function shownZone({ log, clock }: DatedLog, snapshot: Snapshot): Promise<ZoneSource> {
+  const { connections, timeBase } = log.dialect;
+  const hasUnixTimes = connections !== undefined && timeBase === 'utc' && clock.zone.name === 'UTC';
+  if (!hasUnixTimes) return clock.zone;
+  const ensemble = snapshot.ensembleIfBuilt;
+  const ofServers = (ensemble && zoneOfAnswers(ensemble)) ?? commonZone(await snapshot.datedLogs());
+  // The instant of a Unix time does not depend on the time zone, even if that is only assumed.
+  return ofServers && ofServers.name !== 'UTC'
+    ? { name: ofServers.name, reason: t('as in the server logs'), assumed: false }
+    : clock.zone;
 }
 
 /** Takes the time zone from the log that a time was typed beside, and the days from all logs. */

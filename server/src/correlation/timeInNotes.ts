@@ -28,6 +28,10 @@ export function timeInNotes(lines: readonly string[], reach: 'dated' | 'line' | 
   return zone ? `${found.text} ${zone}` : found.text;
 }
 
+/** Whether a line is a list item that begins with a time of day, such as `- 09:40 paged`. No log continues like that. */
+export const isTimelineEntry = (line: string): boolean =>
+  /^ {0,8}(?:[-*+]|\d{1,3}\.) [`*]{0,2}\d\d?:[0-5]\d/.test(line);
+
 const isInFence = (lines: readonly string[]): boolean =>
   lines.filter((line) => /^ {0,8}(?:```|~~~)/.test(line)).length % 2 === 1;
 

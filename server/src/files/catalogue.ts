@@ -1,11 +1,12 @@
 import { t } from '#translate';
+import { HEAD_BYTES, namesSeveralServers } from '../formats/detect.ts';
 import { withPlainSpaces } from '../log/copiedText.ts';
 import { parseBundleUri, parseSliceUri } from '../protocol/documentUris.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { fingerprintOf } from '../reading/source/quickFileCalls.ts';
 import { Bundles } from './archives/bundles.ts';
 import { orBackupUri } from './captures/dataFileUris.ts';
-import { readAsNotes } from './excerpts/notesLog.ts';
+import { readAsNotes, type TextOrigin } from './excerpts/notesLog.ts';
 import { pathOfUri } from './fileUris.ts';
 import type { Growth } from './growth.ts';
 import { isLog, type LogFile, orGenericLog, type Unusable } from './logFile.ts';
@@ -77,7 +78,7 @@ export class LogCatalogue {
     if (text) {
       if (previous?.fingerprint === `text:${text.version}`) return previous;
       const plain = withPlainSpaces(text.text);
-      const origin = text.origin ?? (text.isMarkdown ? 'markdown' : 'file');
+      const origin = text.origin ?? (text.isMarkdown ? 'markdown' : originOfUnsaved(uri, plain));
       const read = await readAsNotes(uri, `text:${text.version}`, plain, origin);
       return this.#remember(
         typeof read === 'string'
@@ -173,3 +174,9 @@ async function isUnchanged(log: LogFile | Unusable): Promise<boolean> {
 /** Throws if the URI is not a file on this machine. */
 const pathOf = (file: LogFile | Unusable): string =>
   isLog(file) && file.path !== undefined ? file.path : pathOfUri(file.uri);
+
+/** A new document with lines of several servers is a paste, in which each line keeps its own server. */
+function originOfUnsaved(uri: string, text: string): TextOrigin {
+  const isShortAndNew = uri.startsWith('untitled:') && text.length <= HEAD_BYTES;
+  return isShortAndNew && namesSeveralServers([`${text}\n`]) ? 'paste' : 'file';
+}

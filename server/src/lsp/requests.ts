@@ -1,4 +1,4 @@
-import { type CodeActionParams } from 'vscode-languageserver/node';
+import type { CodeActionParams, Location } from 'vscode-languageserver/node';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { codeActions } from '../features/document/codeActions.ts';
 import {
@@ -43,6 +43,7 @@ import {
   outline,
   trouble,
 } from './documentRequests.ts';
+import { locationsInEditor, toEditorLines, toEngineLines } from './editorLines.ts';
 import { hoverAt } from './hovers.ts';
 import { listIncidents } from './listIncidents.ts';
 import {
@@ -106,12 +107,26 @@ const renewing = <Params>(handler: Handler<Params>, fallback?: unknown): Request
     return handler(context, params, signal);
   }, fallback);
 
+/** A handler whose locations are converted to the lines that the editor shows. */
+const located =
+  <Params>(handler: (...args: Parameters<Handler<Params>>) => Promise<Location[]>): Handler<Params> =>
+  async (context, params, signal) =>
+    locationsInEditor(await handler(context, params, signal), context.editor);
+
+/** A handler that gets a correlation back from the client, with the lines that the editor shows. */
+const continuing =
+  <Params>(handler: Handler<Params>): Handler<Params> =>
+  async (context, params, signal) => {
+    const { editor } = context;
+    return toEditorLines(await handler(context, toEngineLines(params, editor), signal), [], editor);
+  };
+
 /** All requests that the server handles, by method. */
 export const requests: Readonly<Record<string, Request>> = {
   'textDocument/hover': request(hoverAt, null),
-  'textDocument/definition': renewing(definitionAt, []),
-  'textDocument/references': renewing(referencesAt, []),
-  'textDocument/implementation': renewing(otherLogsAt),
+  'textDocument/definition': renewing(located(definitionAt), []),
+  'textDocument/references': renewing(located(referencesAt), []),
+  'textDocument/implementation': renewing(located(otherLogsAt)),
   'textDocument/documentHighlight': request(highlightsAt, []),
   'textDocument/documentSymbol': request(paced(outline), []),
   'textDocument/foldingRange': request(paced(folding), []),
@@ -138,22 +153,21 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.trouble]: request(trouble, null),
   [customRequests.inventory]: request(countLogs, null),
   [customRequests.owners]: request(listServersOfLogs, null),
-  [customRequests.members]: charged(addServers, null),
-  [customRequests.before]: charged(listRowsBefore),
+  [customRequests.members]: charged(continuing(addServers), null),
+  [customRequests.before]: charged(continuing(listRowsBefore)),
   [customRequests.zone]: request(findDefaultZone, null),
   [customRequests.days]: request(listDays),
   [customRequests.logs]: request(listLogs),
   [customRequests.ask]: renewing(answerAssistant),
   [customRequests.prompt]: renewing(writePrompt),
-  [customRequests.evidence]: request(
-    async ({ editor: { workspace } }, { correlation, all }: EvidenceParams, signal) =>
-      evidenceToShare(
-        correlation,
-        await workspace.snapshot(undefined, signal),
-        'markdown',
-        (uri) => workspace.shownPath(uri),
-        all,
-      ),
+  [customRequests.evidence]: request(async ({ editor }, { correlation, all }: EvidenceParams, signal) =>
+    evidenceToShare(
+      toEngineLines(correlation, editor),
+      await editor.workspace.snapshot(undefined, signal),
+      'markdown',
+      (uri) => editor.workspace.shownPath(uri),
+      all,
+    ),
   ),
   [customRequests.page]: charged(({ editor, connection }, params: PageParams, signal) =>
     editorPage(params, editor.workspace, {

@@ -8,6 +8,7 @@ import {
   ResponseError,
 } from 'vscode-languageserver/node';
 import { CannotAnswer } from '../correlation/pivot.ts';
+import type { MissingDay } from '../protocol/methods.ts';
 import { inDocumentLines } from '../files/excerpts/documentLines.ts';
 import type { SystemProblem } from '../protocol/bundle.ts';
 import { TooManyFiles } from '../workspace/workspace.ts';
@@ -110,8 +111,9 @@ async function answer(
   } catch (error) {
     if (abort.signal.aborted) return cancelled();
     if (error instanceof CannotAnswer) {
-      const { code } = (error.cause ?? {}) as Partial<SystemProblem>;
-      return new ResponseError(LSPErrorCodes.RequestFailed, error.message, code && { code });
+      const { code, timeWithoutDay } = (error.cause ?? {}) as Partial<SystemProblem & MissingDay>;
+      const data = timeWithoutDay === undefined ? code && { code } : { timeWithoutDay };
+      return new ResponseError(LSPErrorCodes.RequestFailed, error.message, data);
     }
     const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
     context.connection.console.error(`${name}: ${details}`);

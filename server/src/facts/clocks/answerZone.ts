@@ -7,17 +7,25 @@ import type { Cluster } from '../cluster.ts';
 
 /**
  * Returns the time zone in which answers are printed: that of most servers or, without their logs, of most clients.
- * The first wins a tie.
+ * Without those, it is the one that most GC logs state. The first wins a tie.
  */
 export function zoneOfAnswers({
   members,
   clocks,
   clients = [],
-}: Pick<Ensemble, 'members' | 'clocks' | 'clients'>): ZoneSource | undefined {
+  roster,
+}: Pick<Ensemble, 'members' | 'clocks' | 'clients'> & Partial<Pick<Ensemble, 'roster'>>):
+  | ZoneSource
+  | undefined {
   const ofServers = members.flatMap(
     ({ node }) => clocks.get(node.logs.find(({ dialect }) => dialect.catalogue)?.uri ?? '')?.zone ?? [],
   );
-  const zones = ofServers.length > 0 ? ofServers : clients.map(({ clock }) => clock.zone);
+  const ofClients = clients.map(({ clock }) => clock.zone);
+  const gcLogs = [...members.flatMap(({ node }) => node.logs), ...(roster?.unassignedLogs ?? [])].filter(
+    ({ dialect }) => dialect.hasPauses && dialect.writtenOffset !== undefined,
+  );
+  const ofGcLogs = gcLogs.flatMap(({ uri }) => clocks.get(uri)?.zone ?? []);
+  const zones = [ofServers, ofClients].find(({ length }) => length > 0) ?? ofGcLogs;
   return [...listsBy(zones, ({ name }) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
 }
 

@@ -39,7 +39,7 @@ export async function withLineOnDisk<Params>(
   const timeIndex = await log.timeIndex(signal ? { signal } : {});
   const lineInFile = await log.read((bytes) => readLineByNumber(bytes, timeIndex, lineNumber));
   // Editors show an empty line after the final line break.
-  if (withPlainSpaces(lineInFile ?? '') === lineInEditor) return params;
+  if (isShownAs(lineInFile ?? '', lineInEditor)) return params;
   const movedLine = await findMovedLine(log, timeIndex, source, lineNumber, signal);
   if (movedLine !== undefined) return { ...params, line: movedLine };
   throw new CannotAnswer(
@@ -49,6 +49,19 @@ export async function withLineOnDisk<Params>(
       lineNumber + 1,
     ),
   );
+}
+
+/** Whether an editor shows a line of the file as this text. It may have used another encoding, such as GBK. */
+function isShownAs(lineInFile: string, text: string): boolean {
+  const line = withPlainSpaces(lineInFile);
+  // An editor ends the line at a lone carriage return.
+  return [line, line.split('\r', 1)[0] ?? ''].some((part) => inAnyEncoding(part) === inAnyEncoding(text));
+}
+
+/** After the first other character than ASCII, keeps only digits and punctuation, because GBK reuses the letters' bytes. */
+function inAnyEncoding(text: string): string {
+  const start = text.search(/\P{ASCII}/u);
+  return start < 0 ? text : text.slice(0, start) + text.slice(start).replaceAll(/[^ -?]/g, '');
 }
 
 /**
@@ -76,7 +89,7 @@ async function findMovedLine(
       const start = block.starts[position] ?? 0;
       if (other !== stamp) return;
       const header = decoder.decode(block.bytes.subarray(start, lineEnd(block.bytes, start)));
-      if (withPlainSpaces(header) !== text) return;
+      if (!isShownAs(header, text)) return;
       const candidate = block.firstLine + (block.headerLines[position] ?? 0) + line - recordStart.line;
       if (nearest === undefined || Math.abs(candidate - line) < Math.abs(nearest - line)) nearest = candidate;
     });

@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import { type Cluster, countServers } from '../../facts/cluster.ts';
+import { zoneOfAnswers } from '../../facts/clocks/answerZone.ts';
 import type { Omission } from '../../facts/omissions.ts';
 import { diagnosedHistory, partialHistoryNote } from '../../facts/znodes/transactionHistory.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
@@ -205,7 +206,7 @@ export function toProtocolSpan(
   const { servers, span } = cluster;
   if (!span) {
     const clients = clientsWithoutServerLogs(cluster);
-    if (!clients[0]) return {};
+    if (!clients[0]) return offsetOfGcLogs(cluster);
     return {
       zoneOffsetMinutes: offsetMinutes(mostCommonZone(cluster.ensemble), clients[0].span.to),
       ...(clients.every(({ clock }) => clock.zone.assumed) && { zoneAssumed: true }),
@@ -220,7 +221,13 @@ export function toProtocolSpan(
   const [commonest] = [...offsetCounts].sort(([, a], [, b]) => b - a);
   return {
     span: { from: span.from, to: span.to },
-    ...(commonest ? { zoneOffsetMinutes: commonest[0] } : {}),
+    ...(commonest ? { zoneOffsetMinutes: commonest[0] } : offsetOfGcLogs(cluster)),
     ...(commonest && serverLogs.every(({ clock }) => clock.zone.assumed) && { zoneAssumed: true }),
   };
+}
+
+/** Without the log of a server or a client, only GC logs can state a UTC offset. */
+function offsetOfGcLogs({ ensemble, span }: Cluster): Pick<IncidentsAnswer, 'zoneOffsetMinutes'> {
+  const zone = zoneOfAnswers(ensemble);
+  return zone ? { zoneOffsetMinutes: offsetMinutes(zone.name, span?.to ?? Date.now()) } : {};
 }

@@ -16,7 +16,7 @@ export function toLineOfLog({ joined }: QuotedLog, line: number): number {
   return index >= 0 ? joined.firstLine + index : line;
 }
 
-/** Applies {@link toDocumentLine} to all of an answer. A line is in the log that the nearest `uri` around it names. */
+/** Applies {@link toDocumentLine} to all of an answer. */
 export function inDocumentLines<Answer>(
   answer: Answer,
   {
@@ -25,13 +25,21 @@ export function inDocumentLines<Answer>(
   }: { readonly logs: readonly QuotedLog[]; readonly otherLogs?: readonly QuotedLog[] },
 ): Answer {
   const joinedLogs = [...logs, ...otherLogs].filter(({ joined }) => joined);
-  function map(value: unknown, key: string, outer: QuotedLog | undefined): unknown {
+  if (joinedLogs.length === 0) return answer;
+  return mapLines(answer, (uri, line) =>
+    toDocumentLine(joinedLogs.find((log) => log.uri === uri) ?? {}, line),
+  );
+}
+
+/** Replaces every line number in an answer. A line is in the log that the nearest `uri` around it names. */
+export function mapLines<Answer>(answer: Answer, mapLine: (uri: string, line: number) => number): Answer {
+  function map(value: unknown, key: string, uri: unknown): unknown {
     if (typeof value === 'number')
-      return outer && (key === 'line' || key === 'endLine') ? toDocumentLine(outer, value) : value;
-    if (Array.isArray(value)) return value.map((item) => map(item, key, outer));
+      return typeof uri === 'string' && (key === 'line' || key === 'endLine') ? mapLine(uri, value) : value;
+    if (Array.isArray(value)) return value.map((item) => map(item, key, uri));
     if (typeof value !== 'object' || value?.constructor !== Object) return value;
-    const log = 'uri' in value ? joinedLogs.find(({ uri }) => uri === value.uri) : outer;
-    return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, map(item, name, log)]));
+    const ownUri = 'uri' in value ? value.uri : uri;
+    return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, map(item, name, ownUri)]));
   }
-  return joinedLogs.length === 0 ? answer : (map(answer, '', undefined) as Answer);
+  return map(answer, '', undefined) as Answer;
 }

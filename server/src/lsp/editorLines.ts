@@ -1,0 +1,75 @@
+// A lone carriage return, as from a progress bar, ends a line in an editor, but not for the engine or for grep.
+import type { Location } from 'vscode-languageserver/node';
+import { mapLines } from '../files/excerpts/documentLines.ts';
+import type { LogFile } from '../files/logFile.ts';
+import { findLoneCrs, hasLoneCr } from '../files/loneCrs.ts';
+import { fileOf } from '../files/partAt.ts';
+import { bisect, countBelow } from '../log/bisect.ts';
+import type { Editor } from './editor.ts';
+
+/** A larger log is shown in slices, which have the engine's lines. */
+const MAX_LOG_BYTES = 50 << 20;
+/** How many bytes one answer searches in logs that are not open. */
+const MAX_CLOSED_BYTES = 64 << 20;
+
+/** For each lone carriage return in a file, the 0-based line that has it. */
+const breaksByFile = new WeakMap<LogFile, readonly number[]>();
+
+/** Converts the lines in an answer to those that the editor shows. `uris` are its logs, the most relevant first. */
+export async function toEditorLines<Answer>(
+  answer: Answer,
+  uris: readonly string[],
+  editor: Editor,
+): Promise<Answer> {
+  const files = new Map(editor.workspace.catalogue.known().map((file) => [file.uri, file]));
+  let remainingBytes = MAX_CLOSED_BYTES;
+  for (const uri of new Set(uris.map(fileOf))) {
+    const file = files.get(uri);
+    if (!file || breaksByFile.has(file) || !isShownAsRead(file)) continue;
+    const isOpen = editor.documents.all.get(uri) !== undefined;
+    const isCheap = uri.startsWith('file:') && !file.compressed && file.size <= remainingBytes;
+    if (!isOpen && !(isCheap && editor.hasOurCommands)) continue;
+    if (!isOpen) remainingBytes -= file.size;
+    // An unreadable log is reported in the answer.
+    breaksByFile.set(file, await findLoneCrs(file).catch(() => []));
+  }
+  return convert(answer, editor, (line, breaks) => line + countBelow(breaks, line));
+}
+
+/** Like {@link toEditorLines}, for the result of References or Go to Definition. */
+export const locationsInEditor = (locations: Location[], editor: Editor): Promise<Location[]> =>
+  toEditorLines(
+    locations,
+    locations.map(({ uri }) => uri),
+    editor,
+  );
+
+/** The reverse of {@link toEditorLines}, for an answer that the client sends back. */
+export function toEngineLines<Answer>(answer: Answer, editor: Editor): Answer {
+  const countAbove = (line: number, breaks: readonly number[]): number =>
+    bisect(breaks.length, (index) => (breaks[index] ?? 0) + index >= line);
+  return convert(answer, editor, (line, breaks) => line - countAbove(line, breaks));
+}
+
+function convert<Answer>(
+  answer: Answer,
+  editor: Editor,
+  convertLine: (line: number, breaks: readonly number[]) => number,
+): Answer {
+  const breaksByUri = new Map<string, readonly number[]>();
+  for (const file of editor.workspace.catalogue.known()) {
+    const breaks = breaksByFile.get(file) ?? [];
+    if (breaks.length > 0 && endsLinesAtCr(editor, file.uri)) breaksByUri.set(file.uri, breaks);
+  }
+  if (breaksByUri.size === 0) return answer;
+  return mapLines(answer, (uri, line) => convertLine(line, breaksByUri.get(fileOf(uri)) ?? []));
+}
+
+/** VS Code ends a line there, and sends line feeds. Neovim keeps the character in its line, and sends it. */
+function endsLinesAtCr({ documents, hasOurCommands }: Editor, uri: string): boolean {
+  const document = documents.all.get(uri);
+  return document ? !hasLoneCr(document.getText()) : hasOurCommands;
+}
+
+const isShownAsRead = ({ size, decoded, quoted, recognition }: LogFile): boolean =>
+  size <= MAX_LOG_BYTES && !decoded && !quoted && !recognition.isRestored;
