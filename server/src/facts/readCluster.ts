@@ -35,6 +35,7 @@ import { splitGcLogsByProcess } from './pauses/otherProcesses.ts';
 import { inferFromPeers } from './roles/inferFromPeers.ts';
 import { withJoinsSeenByLeader } from './roles/joinsSeenByLeader.ts';
 import { withQuietRuns } from './roles/quietStandalone.ts';
+import { withoutStaleSyncs } from './roles/staleSyncs.ts';
 import { unloggedEnds } from './roles/unloggedEnds.ts';
 import { withRunTimeouts } from './setup/runTimeouts.ts';
 import { timingsOf } from './setup/timings.ts';
@@ -134,7 +135,7 @@ export async function readCluster(
     };
     return withRunTimeouts(await withQuietRuns(server, node), { tickTime, syncLimit });
   });
-  const joined = await withJoinsSeenByLeader(await withoutSteppedEnds(logged, ensemble));
+  const joined = await withJoinsSeenByLeader(await withoutSteppedEnds(await withoutStaleSyncs(logged), ensemble));
   const bounded = await mapConcurrently(joined, 1, (server) => withEndsSeenByPeers(server, joined, control));
   const logsEnd = Math.max(
     ...bounded.flatMap(({ periods }) => periods.at(-1)?.to ?? []),

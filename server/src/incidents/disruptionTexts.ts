@@ -278,6 +278,8 @@ function outcomeSentence(disruption: DiagnosedDisruption, cluster: Cluster): str
   if (isFirstAttempt && mayHaveConnected)
     return t('The client had failed connection attempts: {0}.', cause.text);
   if (isFirstAttempt) return t('The client could not connect: {0}.', cause.text);
+  if (events.some(({ kind }) => kind === 'established'))
+    return t('The client reconnected, but lost its connection again: {0}.', cause.text);
   // A client's log may end before the client reconnects.
   return hasServerLogs(cluster) && !cause.isSymptom && !mayHaveConnected
     ? t('The client lost its connection and did not get it back: {0}.', cause.text)

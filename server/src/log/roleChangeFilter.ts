@@ -19,6 +19,8 @@ export class RoleChangeFilter {
   /** The current role. Undefined until a change states it. */
   #role: Role | undefined;
   #hasInferredRole = false;
+  /** True after a start failed on a port. The process that has the port may write to this log too. */
+  #awaitsOtherProcess = false;
   #isServing = false;
   #hasEpoch = false;
   #hasSynced = false;
@@ -40,7 +42,10 @@ export class RoleChangeFilter {
       case 'reads-again':
         return this.#role !== 'down' || this.#setRole('starting');
       case 'end':
-        return this.#role !== 'down' && this.#setRole('down');
+        if (this.#role === 'down') return false;
+        this.#setRole('down');
+        this.#awaitsOtherProcess = change.isPortTaken === true;
+        return true;
       case 'role':
         this.#logsPhases ||= change.isAnnouncement === true;
         return (this.#role !== 'looking' || change.role !== 'looking') && this.#setRole(change.role);
@@ -57,6 +62,10 @@ export class RoleChangeFilter {
       case 'lost':
         return this.#role !== 'looking' && this.#setRole('looking');
       case 'shows':
+        if (this.#awaitsOtherProcess) {
+          this.#awaitsOtherProcess = false;
+          return true;
+        }
         if (this.#hasInferredRole || this.#role !== undefined) return false;
         this.#isServing = false;
         this.#hasEpoch = false;
@@ -97,6 +106,7 @@ export class RoleChangeFilter {
 
   #setRole(role: Role): true {
     this.#role = role;
+    this.#awaitsOtherProcess = false;
     this.#hasSynced = false;
     this.#isServing = false;
     this.#hasEpoch = false;

@@ -9,7 +9,7 @@ import { hasRecordIn } from '../pauses/logSilences.ts';
 import { gcPausesOf, pauseUntil, reportedPauses } from '../pauses/serverPauses.ts';
 import { leadershipsOf } from '../roles/leaders.ts';
 import { NEAR_MS } from './failures.ts';
-import type { ServerOutage } from './outages.ts';
+import { peerReportOf, type ServerOutage } from './outages.ts';
 
 /** How many of a standalone server's latest stalls are listed. */
 const MAX_STALLS = 500;
@@ -48,7 +48,9 @@ async function leadersFrozenToo(
   knownOutages: readonly ServerOutage[],
 ): Promise<ServerOutage[]> {
   const stalls: ServerOutage[] = [];
-  for (const { server: follower, from: at, lostRole } of knownOutages) {
+  for (const outage of knownOutages) {
+    const { server: follower, lostRole } = outage;
+    const at = peerReportOf(outage)?.loggedAt ?? outage.from;
     const leader = leadershipAt(cluster, at - follower.timeoutMs);
     // A leader that steps down has an outage of its own.
     if (lostRole.role !== 'following' || !leader || leader.to < at + follower.timeoutMs / 2) continue;

@@ -247,7 +247,9 @@ function inferFromResume(
     ),
   );
   const hasElection = !isQuorumWithout(lookingPeers, to, cluster);
-  if (!hasElection && !foundLearnersGone(server, to)) return undefined;
+  const hasSteppedDown = periodAt(server, shift(to, server.timeoutMs))?.role !== 'leading';
+  const wereLearnersGone = (isUnusual || hasSteppedDown) && foundLearnersGone(server, to);
+  if (!hasElection && !wereLearnersGone) return undefined;
   const how = hasElection
     ? t('its log is silent, and the other servers started a leader election')
     : t('its log is silent, and afterwards it found that its followers had closed their connections');
@@ -256,16 +258,15 @@ function inferFromResume(
 }
 
 /**
- * Whether a leader timed out on one learner and saw another close its connection, both at one moment, and then
- * stepped down. A running leader sees each when it happens, and a broken network delivers no close.
+ * Whether a leader timed out on one learner and saw another close its connection, both at one moment. A
+ * running leader sees each when it happens, and a broken network delivers no close.
  */
 function foundLearnersGone(server: Server, at: Instant): boolean {
   const losses = troublesBetween(server, { from: at, to: shift(at, IMMEDIATE_MS) });
   const { closed, reset } = NETWORK_FAILURES;
   return (
     losses.some(({ category, lacksAck }) => category === 'learner-silence' && !lacksAck) &&
-    losses.some((loss) => loss.category === 'learner-hung-up' && failedWith(loss, closed, reset)) &&
-    periodAt(server, shift(at, server.timeoutMs))?.role !== 'leading'
+    losses.some((loss) => loss.category === 'learner-hung-up' && failedWith(loss, closed, reset))
   );
 }
 

@@ -198,14 +198,15 @@ class RoleInference {
     const dueMs = this.#voteGapMs > SAME_EVENT_MS ? 2 * this.#voteGapMs : 0;
     const isLongSearch = initial?.role === 'looking' && initial.to - initial.from > 2 * STATE_TOLERANCE_MS;
     const ownDueMs = isLongSearch && this.periods.at(-2) === initial ? STATE_TOLERANCE_MS : 0;
-    if (service?.startBound === 'earliest' && end - service.from < Math.max(dueMs, ownDueMs))
-      this.periods.pop();
+    const mayHaveJoined = service?.startBound === 'earliest' && end - service.from < Math.max(dueMs, ownDueMs);
+    if (mayHaveJoined) this.periods.pop();
     const last = this.periods.at(-1);
     if (!last) return;
     if (last !== initial) last.to = instant(Math.max(last.from, end));
     const isServed = unwatchedMs({ from: end - 1, to: end }, this.#witnesses, isServing) === 0;
     const slackMs = last.role === 'leading' && isServed ? (this.#witnesses[0]?.timeoutMs ?? 0) : 0;
     const isWatched = (): boolean =>
+      !mayHaveJoined &&
       !this.#mayHaveJoinedUnseen(last, end) &&
       this.#unwatchedMs(last, end) <= (isServed ? MAX_VOTE_GAP_MS : STATE_TOLERANCE_MS);
     if (isServing(last) ? end - last.knownUntil <= slackMs : !isJoining(last) && isWatched())

@@ -63,7 +63,7 @@ export function observationsOf(server: Server, allPeers: readonly Peer[]): PeerO
     signs: peer.signs.filter(({ at }) => at <= from || at >= to),
   }));
   const all = [
-    ...inferFromVotes(myid, peers),
+    ...inferFromVotes(myid, periods[0]?.role === 'starting' ? periods[0].from : undefined, peers),
     ...peers.flatMap((peer) => [...inferFromLeader(myid, peer, peers), ...inferFromFollower(myid, peer)]),
   ];
   return withLastSilences(all.sort((a, b) => a.at - b.at));
@@ -87,18 +87,25 @@ function withLastSilences(observations: readonly PeerObservation[]): PeerObserva
   );
 }
 
-/** Derives observations from the votes that a server sent, and from its closed election connections. */
-function inferFromVotes(myid: number, peers: readonly Peer[]): PeerObservation[] {
-  const ownSigns = peers
+/**
+ * Derives observations from the votes that a server sent, and from its closed election connections. `startedAt` is
+ * the start with which its own log begins.
+ */
+function inferFromVotes(myid: number, startedAt: Instant | undefined, peers: readonly Peer[]): PeerObservation[] {
+  const allSigns = peers
     .flatMap(({ server, signs }) =>
       signs.filter(({ serverId }) => serverId === myid).map((sign) => ({ reporter: server, ...sign })),
     )
-    .filter(
-      ({ kind, at, reporter }) =>
-        kind !== 'ended' ||
-        !(hasJustStarted(reporter, at) || isEnding(reporter, at) || staysInQuorum(myid, at, peers)),
-    )
     .sort((a, b) => a.at - b.at);
+  // A new process closes connections that are double. But one that was not heard again until its start did end.
+  const lastBeforeStart = allSigns.findLast(({ at }) => startedAt !== undefined && at < startedAt);
+  const ownSigns = allSigns.filter((sign) => {
+    const { kind, at, reporter } = sign;
+    if (kind !== 'ended') return true;
+    const isLastSign = sign === lastBeforeStart && (periodAt(reporter, at)?.servingFrom ?? Infinity) < at;
+    if (hasJustStarted(reporter, at) && !isLastSign) return false;
+    return !isEnding(reporter, at) && !staysInQuorum(myid, at, peers);
+  });
   const votes = ownSigns.filter(
     ({ kind, at, reporter }) =>
       kind === 'looking' &&

@@ -15,7 +15,6 @@ import type { Correlation } from '../../protocol/correlation.ts';
 import type { DisruptedSession, FindingAtLine, LineLocation } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
-import type { SessionOutcome } from '../../protocol/session.ts';
 import { lastTimeOf, onlyAt } from '../../workspace/clients/repeats.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import {
@@ -196,13 +195,14 @@ export async function asDisruptedSession(
     outages: [],
     noWritesMs: 0,
     sessionsExpired: outcome === 'expired' ? 1 : 0,
-    effect: effectOf(outcome, znode),
+    effect: effectOf(diagnosed, znode),
   };
 }
 
-function effectOf(outcome: SessionOutcome, znode: string | undefined): string {
+function effectOf({ outcome, events }: Disruption, znode: string | undefined): string {
   if (outcome === 'survived') return t('session survived');
-  if (outcome !== 'expired') return t('not reconnected');
+  if (outcome !== 'expired')
+    return events.some(({ kind }) => kind === 'established') ? t('disconnected again') : t('not reconnected');
   return znode === undefined ? t('session expired') : t('session expired, lost {0}', quoteLog(znode));
 }
 

@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import type { Instant } from '../../log/instant.ts';
 import type { FileLocation, Role, RoleChange } from '../../log/server.ts';
+import { EXITING_MS } from '../../log/tolerances.ts';
 import { type DatedRoleChange, HAS_EPOCH, type LogRoleHistory, type RolePeriod } from './roles.ts';
 
 /** After a longer gap between two logs, a file may be missing, in ms. */
@@ -48,6 +49,9 @@ export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePerio
       to > from || role !== 'unknown' || (all[at + 1]?.startsAtLastRecord ?? all[at + 1]?.isFailure),
   );
 }
+
+const isOfFailedStart = ({ role, from, to, startsAtLastRecord }: RolePeriod): boolean =>
+  role === 'starting' || (role === 'down' && !startsAtLastRecord) || (role === 'unknown' && to - from < MAX_REREAD_MS);
 
 class RoleTracker {
   readonly periods: MutablePeriod[] = [];
@@ -150,6 +154,7 @@ class RoleTracker {
         if (this.#isEndedByDeadThread(at)) this.#failure ??= { at, location };
         break;
       case 'shows':
+        this.#revealFirstProcess(at);
         this.#inferRole(change.role, location);
         break;
       case 'serves':
@@ -268,6 +273,15 @@ class RoleTracker {
     current.note = t(
       'inferred from a line that only a server in this role logs; the start of the role is not in this log',
     );
+  }
+
+  /** Replaces the failed starts with which a log begins, if the process that had the port writes on at `at`. */
+  #revealFirstProcess(at: Instant): void {
+    const [first] = this.periods;
+    const last = this.#current;
+    if (!first || !last?.isPortTaken || at - last.from <= EXITING_MS) return;
+    if (!this.periods.every(isOfFailedStart)) return;
+    this.periods.splice(0, Infinity, { from: first.from, to: last.to, role: 'unknown', hasSecondStart: true });
   }
 
   /** Begins a run at a later line of a startup, unless its first line has done so. */
