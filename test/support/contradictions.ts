@@ -10,7 +10,7 @@ const SLACK_MS = 3_000;
 export function stateContradictions(complete: History, reduced: History): string[] {
   const { servers, span } = complete.cluster;
   const questions = new Map<string, (moment: Moment) => Known | undefined>([
-    ['writes', ({ writes }) => writes],
+    ['quorum', ({ quorum }) => quorum],
   ]);
   for (const { myid } of servers.filter((server) => server.myid !== undefined))
     questions.set(

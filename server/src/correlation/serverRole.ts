@@ -59,7 +59,7 @@ function roleInState(state: State, member: Member, at: Instant): ServerRole {
 
 /** Describes a server that could not act in the role that it last logged. */
 function withoutRole({ absence, period }: State, at: Instant): ServerRole {
-  const pause = absence?.outage.cause?.pause;
+  const pause = absence?.outage.pause;
   const last = period && isServing(period) ? period : absence?.outage.lostRole;
   return {
     state: pause?.cause === 'gc' && pause.from <= at && at < pause.to ? 'paused' : 'unavailable',

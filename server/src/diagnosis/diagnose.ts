@@ -1,5 +1,6 @@
 import { isMisdated } from '../facts/clocks/doubtfulLines.ts';
 import type { Cluster } from '../facts/cluster.ts';
+import { faultOf } from '../facts/history/faults.ts';
 import { messagesOf } from '../facts/messages/messages.ts';
 import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
 import { NEAR_MS, onsetOf } from '../facts/outages/failures.ts';
@@ -9,7 +10,7 @@ import { earlierRuns, hasFailedToStart, hasLongLastRun, pendingStart } from '../
 import { isStuck } from '../facts/outages/stuck.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
 import { cachedAsync } from '../log/cached.ts';
-import { instant, type Interval, shift } from '../log/instant.ts';
+import { type Interval, shift } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
 import { askRule } from './askRule.ts';
@@ -138,7 +139,7 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
   );
   return withoutLateFailure({
     ...outage,
-    from: cause.since ?? outage.from,
+    ...(await faultOf(outage, cluster)),
     cause,
     ...(joinFailure && { joinFailure }),
     ...(joinFailure?.isSymptom && isStuck(outage, cluster) && { isStuck: true }),
@@ -187,8 +188,7 @@ export async function diagnoseTogether(
         return { ...other, cause: hedged({ id: cause.id, kind: cause.kind, ...own }), isOwnFault: true };
       return effects.includes(other) ? { ...other, isOwnFault: false } : other;
     });
-  const from = instant(Math.min(cause.since ?? outage.from, outage.from));
-  const explained = { ...outage, from, cause, isOwnFault: !cause.isEffect };
+  const explained = { ...outage, cause, isOwnFault: !cause.isEffect };
   return [addition ? withAddition(explained, addition) : explained, ...others];
 }
 

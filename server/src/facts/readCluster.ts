@@ -135,7 +135,9 @@ export async function readCluster(
     };
     return withRunTimeouts(await withQuietRuns(server, node), { tickTime, syncLimit });
   });
-  const joined = await withJoinsSeenByLeader(await withoutSteppedEnds(await withoutStaleSyncs(logged), ensemble));
+  const joined = await withJoinsSeenByLeader(
+    await withoutSteppedEnds(await withoutStaleSyncs(logged), ensemble),
+  );
   const bounded = await mapConcurrently(joined, 1, (server) => withEndsSeenByPeers(server, joined, control));
   const logsEnd = Math.max(
     ...bounded.flatMap(({ periods }) => periods.at(-1)?.to ?? []),

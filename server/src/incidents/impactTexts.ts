@@ -2,8 +2,9 @@ import { t } from '#translate';
 import { type Cluster, isPartlyLogged, isServing, type Server } from '../facts/cluster.ts';
 import { absenceOf } from '../facts/history/absence.ts';
 import { MAX_VOTE_GAP_MS, STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
+import { endsWithRemoval } from '../facts/history/memberOutages.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
-import { peerReportOf } from '../facts/outages/outages.ts';
+import { isLongSearch, peerReportOf } from '../facts/outages/outages.ts';
 import { processIn } from '../facts/roles/inferredRoles.ts';
 import type { Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
@@ -13,7 +14,6 @@ import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import { type Bounds, durationBounds, formatBounds, MIN_NOTICEABLE_MS } from './boundTexts.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
-import { endsWithRemoval } from './memberOutages.ts';
 
 /** One fact about an incident, in short form for a list row and as a sentence. */
 export interface Impact {
@@ -218,6 +218,17 @@ function unfinishedImpact(
   if (unfinished.length === 0) return undefined;
   const unknown = { isUnknown: true, short: t('duration unknown') } as const;
   if (unfinished.every(servesLater)) return { ...unknown, sentence: t('The duration is unknown.') };
+  if (subject !== undefined && outages.length === 1 && primary.isOpen && isLongSearch(primary)) {
+    const duration = formatBounds(durationBounds(incident, cluster));
+    return {
+      short: t('no return shown'),
+      sentence: t(
+        '{0} was outside the quorum for {1}. The logs do not show whether it has rejoined.',
+        subject,
+        duration,
+      ),
+    };
+  }
   if (kind === 'not-joined' || unfinished.some(({ server }) => isPartlyLogged(server)))
     return { ...unknown, sentence: t('The logs do not show the duration or a recovery.') };
   return { ...unknown, sentence: t('Duration and recovery are unknown, because the logs end too soon.') };

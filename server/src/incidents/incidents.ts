@@ -3,12 +3,12 @@ import { diagnoseOutage, diagnoseTogether, diagnoseWait } from '../diagnosis/dia
 import { inKubernetes } from '../diagnosis/inKubernetes.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { type Cluster, isServing } from '../facts/cluster.ts';
-import { History, historyOf } from '../facts/history/history.ts';
+import { buildHistory } from '../facts/history/buildHistory.ts';
+import { type History, historyOf } from '../facts/history/history.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
 import { noteGaps } from '../facts/gaps/noteGaps.ts';
 import { withoutCutEdges } from '../facts/cutExports.ts';
 import { findAllOutages } from '../facts/outages/allOutages.ts';
-import { withElectionStart, withUnloggedElection } from '../facts/outages/elections.ts';
 import { isWait } from '../facts/outages/joining.ts';
 import { leaderOutageOf } from '../facts/outages/lostConnections.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
@@ -29,18 +29,16 @@ import { containerNotes } from './containerNotes.ts';
 import { findExpiredSessions, type ExpiredSessions } from './expiredSessions.ts';
 import { groupOutages, type OutageGroup } from './groupOutages.ts';
 import { joinToCauses } from './joinToCauses.ts';
-import { withLateNotice } from './lateLines.ts';
 import { notJoinedIncidents } from './notJoined.ts';
 import { withPlannedWork } from './plannedWork.ts';
 import { withoutRepeats } from './repeatedOutages.ts';
 import { withSecondStopAdvice } from './secondStop.ts';
-import { backdateToServiceStop } from './serviceStop.ts';
-import { spansWithWrites, withImpact } from './writeImpact.ts';
+import { withImpact } from './writeImpact.ts';
 
 /** The result of analysing one ensemble. */
 export interface ClusterIncidents {
   readonly cluster: Cluster;
-  /** The states of the servers over time, including the pauses and real starts that the rules found. */
+  /** The states of the servers and of the quorum over time. No rule changes it. */
   readonly history: History;
   /** The incidents in which servers were unavailable, in time order. */
   readonly serverIncidents: readonly DiagnosedIncident[];
@@ -96,7 +94,7 @@ export async function findIncidents(
   return search.incidents;
 }
 
-/** With more role changes than this, finding all incidents takes too long if only the history is needed. */
+/** With more role changes than this, dating all outages takes too long if only the history is needed. */
 const MANY_PERIODS = 500;
 
 /** Finds the history of a snapshot. While large logs are being read, it has only the roles known so far. */
@@ -108,7 +106,7 @@ export async function findHistory(snapshot: Snapshot, control: TaskControl): Pro
     : (await findIncidents(snapshot, control)).history;
 }
 
-/** Diagnoses only the outages that may have cost the leader or the quorum, which a lone follower's does not. */
+/** Dates only the outages that may have cost the leader or the quorum, which a lone follower's does not. */
 const historyOfLeaders = cachedAsync(async (ensemble: Ensemble, snapshot: Snapshot): Promise<History> => {
   const cluster = await clusterOf(ensemble, snapshot);
   const { outages } = await findAllOutages(cluster);
@@ -123,7 +121,7 @@ const historyOfLeaders = cachedAsync(async (ensemble: Ensemble, snapshot: Snapsh
           !periodsEndingAfter(other, from - OUTAGE_MARGIN_MS, to + OUTAGE_MARGIN_MS).every(isServing),
       ),
   );
-  return (await analyse(relevant.slice(-MAX_OUTAGES), outages, cluster)).history;
+  return (await buildHistory(relevant.slice(-MAX_OUTAGES), outages, cluster)).history;
 });
 
 /** Returns the incidents of a snapshot if they have been found already. */
@@ -201,22 +199,17 @@ async function analyse(
   cluster: Cluster,
 ): Promise<Pick<ClusterIncidents, 'history' | 'serverIncidents'> & { losses: readonly GroupedIncident[] }> {
   const yielder = new Yielder();
+  const { history, outages } = await buildHistory(selected, all, cluster);
   const diagnosed: DiagnosedOutage[] = [];
-  // The newest come first, because some evidence is read only for a limited number of outages.
-  for (const outage of selected.toSorted((a, b) => a.from - b.from).reverse()) {
-    const result = isWait(outage)
-      ? await diagnoseWait(outage, cluster)
-      : await withLateNotice(
-          await diagnoseOutage(await withUnloggedElection(await withElectionStart(outage)), cluster),
-          cluster,
-        );
-    if (result) diagnosed.push(result);
+  for (const { outage, stoppedAt } of outages) {
+    const result = await (isWait(outage) ? diagnoseWait(outage, cluster) : diagnoseOutage(outage, cluster));
+    if (result) diagnosed.push({ ...result, stoppedAt });
   }
   diagnosed.reverse();
   const lostRoles = diagnosed.filter((outage) => !isWait(outage));
   const joined = joinToCauses(groupOutages(lostRoles, cluster), diagnosed.filter(isWait), cluster);
   const allGroups = await mapConcurrently(joined.groups, 1, async (group) =>
-    withSuspectedLeader(backdateToServiceStop(await withSharedCause(group, cluster), cluster), cluster),
+    withSuspectedLeader(await withSharedCause(group, cluster), cluster),
   );
   allGroups.sort((a, b) => a.from - b.from);
   const { groups, waits } = withoutRepeats(allGroups, joined.waits);
@@ -224,15 +217,6 @@ async function analyse(
   const losses = await withWriters(incidentsFrom(groups, cluster), cluster);
   const incidents = [...losses, ...notJoinedIncidents(waits, cluster)];
   incidents.sort((a, b) => a.from - b.from);
-  const isSelected = new Set(selected);
-  const history = new History(
-    cluster,
-    [
-      ...all.filter((outage) => !isSelected.has(outage) && !isWait(outage)),
-      ...new Set(incidents.flatMap(({ primary, outages }) => [primary, ...outages])),
-    ],
-    await spansWithWrites(incidents, cluster),
-  );
   return {
     history,
     serverIncidents: (
@@ -242,9 +226,14 @@ async function analyse(
   };
 }
 
+/** Finds a shared cause by the times at which outages were noticed. From then on, they begin when service stopped. */
 async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
-  const outages = inKubernetes(await diagnoseTogether(group.outages, cluster), cluster);
-  return { from: instant(Math.min(group.from, outages[0]?.from ?? group.from)), to: group.to, outages };
+  const outages = inKubernetes(await diagnoseTogether(group.outages, cluster), cluster).map((outage) => ({
+    ...outage,
+    from: outage.stoppedAt ?? outage.from,
+  }));
+  const from = outages.reduce<number>((earliest, outage) => Math.min(earliest, outage.from), group.from);
+  return { from: instant(from), to: group.to, outages };
 }
 
 /**

@@ -3,6 +3,7 @@ import { diagnoseRestarts } from '../diagnosis/diagnose.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { endsProcess, isOrderlyStop, mayBePlanned } from '../diagnosis/traits.ts';
 import { type Cluster, isVoter, type Server } from '../facts/cluster.ts';
+import { endsWithRemoval } from '../facts/history/memberOutages.ts';
 import { serversOfRollout, wasRolledOut } from '../facts/kubernetes/rollouts.ts';
 import { capitalised, formatServerList } from '../facts/names.ts';
 import { failedStarts } from '../facts/outages/failedStarts.ts';
@@ -15,7 +16,6 @@ import { instant, type Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { DiagnosedIncident } from './classify.ts';
-import { endsWithRemoval } from './memberOutages.ts';
 import { withLaterFailure, withWholeRollout } from './rollouts.ts';
 
 /** Something that an operator does, with the stops that it explains. */

@@ -1,9 +1,7 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
-import { linesOf } from '../facts/links/dropouts.ts';
+import { wasReadOnResume } from '../facts/history/lateNotice.ts';
 import { haveOverlap } from '../facts/outages/allOutages.ts';
-import { peerReportOf } from '../facts/outages/outages.ts';
 import type { OutageGroup } from './groupOutages.ts';
-import { LATE_LOSSES_MS } from './lateLines.ts';
 
 /** Drops the outages that repeat another one, where only their causes show that. */
 export function withoutRepeats(
@@ -12,33 +10,17 @@ export function withoutRepeats(
 ): { groups: OutageGroup[]; waits: DiagnosedOutage[] } {
   const paused = allGroups
     .flatMap(({ outages, suspectedLeader }) => (suspectedLeader ? [suspectedLeader] : outages))
-    .filter(({ cause }) => cause.pause);
+    .filter(({ pause }) => pause);
+  const isStale = (outage: DiagnosedOutage): boolean =>
+    (outage.cause.isSymptom === true || outage.pause !== undefined) && wasReadOnResume(outage, paused);
   const groups = allGroups.map((group) => ({
     ...group,
-    outages: group.outages.filter((outage) => !isStale(outage, paused)),
+    outages: group.outages.filter((outage) => !isStale(outage)),
   }));
   // The error that ends a connection also looks like a failure to join.
   const waits = allWaits.filter((wait) => !groups.some((group) => isOnlyItsError(wait, group)));
   const isAttempt = (outage: DiagnosedOutage): boolean => waits.some((wait) => isJoinAttempt(outage, wait));
   return { groups: groups.filter(({ outages }) => !outages.every(isAttempt)), waits };
-}
-
-/** Whether the only evidence of an outage is the closed sockets and old votes that a server read as it resumed. */
-function isStale(outage: DiagnosedOutage, allPaused: readonly DiagnosedOutage[]): boolean {
-  const { cause, dropouts, nextRole, isOpen, to } = outage;
-  const report = peerReportOf(outage);
-  const lines = report ? [{ at: report.loggedAt, node: report.reporter.node }] : dropouts?.flatMap(linesOf);
-  if (!lines || (!cause.isSymptom && !cause.pause)) return false;
-  const mayRepeat = (paused: DiagnosedOutage): boolean | undefined => {
-    if (report) return isOpen ? paused.isOpen : to <= paused.to + LATE_LOSSES_MS;
-    return paused.dropouts !== dropouts && paused.nextRole.from < nextRole.from;
-  };
-  const wasReadBy = ({ server, cause: { pause } }: DiagnosedOutage): boolean =>
-    lines.every(
-      ({ at, node }) =>
-        node === server.node && pause !== undefined && Math.abs(at - pause.to) <= LATE_LOSSES_MS,
-    );
-  return allPaused.some((paused) => mayRepeat(paused) && wasReadBy(paused));
 }
 
 /** Whether a wait has the same cause as an outage of its server, and shows nothing before or after that. */

@@ -1,13 +1,10 @@
 import { isSlowFsync } from '../diagnosis/traits.ts';
-import { type Cluster, isPartlyLogged, isVoter, type Server } from '../facts/cluster.ts';
+import { isPartlyLogged, isVoter, type Server } from '../facts/cluster.ts';
 import { STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
 import { type History, type Phase, outagesIn, runsWhere } from '../facts/history/history.ts';
-import { withStalledWrites, type WritePhase } from '../facts/history/stalledWrites.ts';
-import { peerReportOf } from '../facts/outages/outages.ts';
-import { quorumsOf } from '../facts/quorum.ts';
-import { writersIn } from '../facts/storage/writes.ts';
+import { isLongSearch, peerReportOf } from '../facts/outages/outages.ts';
 import { countBelow } from '../log/bisect.ts';
-import { instant, shift, type Span, totalMs } from '../log/instant.ts';
+import { type Span, totalMs } from '../log/instant.ts';
 import { type DiagnosedIncident, type GroupedIncident, kindByRole } from './classify.ts';
 
 /** No leader is replaced faster than this, in ms. */
@@ -17,7 +14,7 @@ const lengthOf = (spans: readonly Span[]): number => Math.round(totalMs(spans));
 
 /** A leader's pause of unknown start stopped writes for its known length, but at an unknown time. */
 function undatedStops({ from, primary }: GroupedIncident): Span[] {
-  const { pause } = primary.cause;
+  const { pause } = primary;
   if (!pause?.isLowerBound || primary.lostRole.role !== 'leading') return [];
   return [{ from, to: Math.min(pause.to, from + primary.server.timeoutMs) }];
 }
@@ -29,18 +26,18 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
   const starts = incidents.map(({ from }) => from);
   const lastQuorumLoss = incidents.findLast(
     (incident) =>
-      incident.kind === 'quorum-lost' && history.phasesIn(incident).some(({ writes }) => writes === 'no'),
+      incident.kind === 'quorum-lost' && history.phasesIn(incident).some(({ quorum }) => quorum === 'no'),
   );
   return incidents.map((incident): DiagnosedIncident => {
     const { from, to, kind, primary, outages } = incident;
     const later = incidents.slice(countBelow(starts, from + 1), countBelow(starts, to));
     const isOfLater = (run: Span): boolean =>
       run.from > from && later.some((other) => other.from <= run.from && run.from < other.to);
-    const phases = withStalledWrites(history.phasesIn({ from, to: Math.max(to, from + 1) }), cluster);
+    const phases = history.phasesIn({ from, to: Math.max(to, from + 1) });
     const runs = runsWhere(phases, ({ writes }) => writes !== 'yes').filter(
       (run) => run.from < shutdownAt || from > shutdownAt - STATE_TOLERANCE_MS,
     );
-    const own: WritePhase[] = runs.filter((run) => !isOfLater(run)).flatMap((run) => run.phases);
+    const own = runs.filter((run) => !isOfLater(run)).flatMap((run) => run.phases);
     const unknown = own.filter(({ writes, isPresumedStopped }) => writes === 'unknown' && !isPresumedStopped);
     const undated = unknown.length > 0 ? undatedStops(incident) : [];
     const noWrites = {
@@ -59,7 +56,9 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       (primary.lostRole.role === 'leading' && lengthOf(runs) < MIN_ELECTION_MS) ||
       lengthOf(unknown) > (hasStopped ? STATE_TOLERANCE_MS : 0) ||
       outages.some(
-        ({ isEndUnknown, isOpen, dropouts }) => isEndUnknown && (dropouts ?? (isOpen && own.length === 0)),
+        (outage) =>
+          outage.isEndUnknown &&
+          (outage.dropouts ?? (outage.isOpen && own.length === 0 && !isLongSearch(outage))),
       );
     const last = own.at(-1);
     // Such an incident ends with the log of its server, but the outage does not.
@@ -84,7 +83,7 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       areWritesStopped:
         last?.to === to &&
         outages.some(({ isOpen }) => isOpen) &&
-        history.at(cluster.span?.to ?? to).writes !== 'yes',
+        history.at(cluster.span?.to ?? to).quorum !== 'yes',
       isQuorumLostLater:
         (isStillOut && lastQuorumLoss !== undefined && lastQuorumLoss.from > to) ||
         runs.some(
@@ -105,22 +104,4 @@ function missingWitnessIn([phase]: readonly Phase[]): Server | undefined {
         serving === 'unknown' && !isLogged && isVoter(server) && !isPartlyLogged(server),
     ) ?? [];
   return (unknown.find(({ period }) => period?.role === 'leading') ?? unknown[0])?.server;
-}
-
-/** Finds the losses of several followers during which a transaction log shows writes, and so a quorum. */
-export async function spansWithWrites(
-  incidents: readonly GroupedIncident[],
-  cluster: Cluster,
-): Promise<Span[]> {
-  const spans: Span[] = [];
-  for (const incident of incidents.filter(({ kind }) => kind === 'quorum-lost')) {
-    const all = [...incident.outages, ...incident.stillOut];
-    if (all.some(({ lostRole }) => lostRole.role === 'leading')) continue;
-    const from = instant(Math.max(...all.map((outage) => outage.from)));
-    const to = instant(Math.min(...all.map((outage) => outage.to).filter((end) => end >= from)));
-    // A server that is syncing may complete the quorum just before it logs that it is available.
-    const span = quorumsOf(cluster).afterStepDown({ from, to: shift(to, -incident.primary.server.pingMs) });
-    if (span.from < span.to && (await writersIn(span, cluster)).length > 0) spans.push(incident);
-  }
-  return spans;
 }

@@ -1,20 +1,14 @@
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import type { Cluster, ServerPause } from '../cluster.ts';
+import type { Cluster } from '../cluster.ts';
 import { type ServerOutage, peerReportOf } from '../outages/outages.ts';
 import { lostSightAt, periodBegunBy, periodsBegunIn } from '../roles/periods.ts';
 import { lastHeardByWitness, witnessAfter } from '../roles/witnesses.ts';
 import { STATE_TOLERANCE_MS } from './coverage.ts';
 
-/** An outage, with the pause that a rule found as its cause. */
-export type ExplainedOutage = ServerOutage & {
-  readonly cause?: { readonly pause?: ServerPause };
-  readonly isOwnFault?: boolean;
-};
-
 /** An outage with what is certain about its ends. `to` is infinite if it lasts when the logs end. */
 export interface Absence extends Span {
-  readonly outage: ExplainedOutage;
+  readonly outage: ServerOutage;
   /** The part in which the server certainly did not serve. */
   readonly certain: Span;
   /**
@@ -26,9 +20,9 @@ export interface Absence extends Span {
 }
 
 /** Finds the bounds of an outage. */
-export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Absence => {
-  const { server, from, knownUntil, isOpen, isEndUnknown, cause } = outage;
-  const to = isOpen && !isEndUnknown ? Infinity : Math.max(outage.to, cause?.pause?.to ?? from);
+export const absenceOf = cached((outage: ServerOutage, cluster: Cluster): Absence => {
+  const { server, from, knownUntil, isOpen, isEndUnknown, pause } = outage;
+  const to = isOpen && !isEndUnknown ? Infinity : Math.max(outage.to, pause?.to ?? from);
   const start = startOf(outage);
   const next = isOpen ? undefined : periodBegunBy(server, outage.to);
   const boundIfEnded = knownUntil === undefined ? (next?.startBound ?? 'exact') : 'latest';
@@ -42,20 +36,20 @@ export const absenceOf = cached((outage: ExplainedOutage, cluster: Cluster): Abs
   };
   const certain = {
     from: certainFrom(),
-    to: Math.min(to, Math.max(seenUntil ?? to, cause?.pause?.to ?? from)),
+    to: Math.min(to, Math.max(seenUntil ?? to, pause?.to ?? from)),
   };
   return { outage, from, to, certain, start, end };
 });
 
-function startOf(outage: ExplainedOutage): Absence['start'] {
-  const { server, from, nextRole, isStartUnknown, silentSince, cause } = outage;
-  if (isStartUnknown || silentSince !== undefined || cause?.pause?.isLowerBound) return 'latest';
+function startOf(outage: ServerOutage): Absence['start'] {
+  const { server, from, nextRole, isStartUnknown, silentSince, pause } = outage;
+  if (isStartUnknown || silentSince !== undefined || pause?.isLowerBound) return 'latest';
   if (nextRole.startsAtLastRecord) {
     // A start after the last record was calculated from a peer's timeout.
     if (from > nextRole.from && nextRole.downBy === undefined && !server.isTimeoutAssumed) return 'estimate';
     return nextRole.downBy === from ? 'exact' : 'earliest';
   }
-  if (cause?.pause || outage.stall) return 'exact';
+  if (pause || outage.stall) return 'exact';
   if (isReportedLate(outage)) return 'latest';
   if (from === noticedAt(outage)) return 'exact';
   return restsOnAssumedTimeout(outage) ? 'assumed' : 'estimate';

@@ -41,7 +41,7 @@ const isInEnsemble = cached(
       periods.some((period) => isMemberRole(period) || period.isSplitBrain)),
 );
 
-function pieceOf({ from, to, states, writes, isPresumedStopped, witness }: Phase, cluster: Cluster): Piece {
+function pieceOf({ from, to, states, quorum, isPresumedStopped, witness }: Phase, cluster: Cluster): Piece {
   const members = votersAt(from, cluster);
   const voters = states.filter(({ server }) => members.includes(server));
   const base = {
@@ -51,7 +51,7 @@ function pieceOf({ from, to, states, writes, isPresumedStopped, witness }: Phase
     absentVoters: [],
     location: undefined,
   };
-  if (writes === 'yes') {
+  if (quorum === 'yes') {
     const term =
       witness?.period?.role === 'leading'
         ? witness
@@ -71,7 +71,7 @@ function pieceOf({ from, to, states, writes, isPresumedStopped, witness }: Phase
   }
   const isElecting = voters.some(({ period, isLogged }) => isLogged && period?.role === 'looking');
   if (
-    writes === 'unknown' &&
+    quorum === 'unknown' &&
     (!isPresumedStopped || (!isElecting && voters.some(({ isUnseen }) => isUnseen)))
   )
     return { ...base, state: 'unknown', key: 'unknown' };

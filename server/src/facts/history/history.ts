@@ -1,8 +1,8 @@
 // The state of every server and of the quorum over time. Incidents, Nodes, the timeline and advice read it.
 // Correlate, the status bar and hovers use each server's own log until it is built.
 //
-// Writes were possible only while a log shows a leader or a serving follower. They were impossible only if the
-// servers that are known to be out leave no quorum, or still wait for a lost leader. In the last timeout before a
+// There was a quorum only while a log shows a leader or a serving follower. There was none only if the
+// servers that are known to be out leave too few, or still wait for a lost leader. In the last timeout before a
 // leader steps down, a quorum must be seen serving if a server is out.
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
@@ -18,7 +18,7 @@ import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } fr
 import { isQuorum, lacksQuorumWithout, quorumsOf } from '../quorum.ts';
 import { leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
 import { periodsInRole } from '../roles/periods.ts';
-import { type Absence, type ExplainedOutage, absenceOf } from './absence.ts';
+import { type Absence, absenceOf } from './absence.ts';
 import { STATE_TOLERANCE_MS } from './coverage.ts';
 import {
   earliestElection,
@@ -27,14 +27,19 @@ import {
   ServerHistory,
   type State,
 } from './serverHistory.ts';
+import { withStalledWrites } from './stalledWrites.ts';
 import { type UnseenEnd, unseenEnds } from './unseenEnds.ts';
 
 /** The state of the ensemble at one moment. */
 export interface Moment {
   readonly states: readonly State[];
   /** Whether a quorum followed a leader. */
+  readonly quorum: Known;
+  /** Whether writes were possible. A slow fsync stops them, and not the quorum. */
   readonly writes: Known;
-  /** For `unknown`: true if the answer is `no` once the servers that are presumed out count as out. */
+  /** The servers whose disks held up all writes. */
+  readonly stalled?: readonly Server[];
+  /** For an unknown quorum: true if the answer is `no` once the servers that are presumed out count as out. */
   readonly isPresumedStopped: boolean;
   /** The leader or, if that is not known, a follower whose log proves that there was one. */
   readonly witness: State | undefined;
@@ -59,7 +64,7 @@ export class History {
   #spansWithQuorum: readonly Span[];
   #phases: readonly Phase[] | undefined;
 
-  constructor(cluster: Cluster, outages: readonly ExplainedOutage[], spansWithWrites: readonly Span[] = []) {
+  constructor(cluster: Cluster, outages: readonly ServerOutage[], spansWithWrites: readonly Span[] = []) {
     this.cluster = cluster;
     this.#absences = outages.map((outage) => absenceOf(outage, cluster));
     const byServer = listsBy(this.#absences, ({ outage }) => outage.server.node);
@@ -77,8 +82,17 @@ export class History {
     return this.at(at).states.find(({ server }) => server.node === node);
   }
 
-  /** Combines the states of all servers by ZooKeeper's laws. */
   at(at: number): Moment {
+    const phase = { ...this.#withoutDisksAt(at), from: at, to: at + 1 };
+    return this.#withDisks([phase])[0] ?? phase;
+  }
+
+  #withDisks(phases: readonly Phase[]): readonly Phase[] {
+    return this.#isSizeKnown ? withStalledWrites(phases, this.cluster) : phases;
+  }
+
+  /** Combines the states of all servers by ZooKeeper's laws. */
+  #withoutDisksAt(at: number): Moment {
     const own = withoutUnwatchedAbsence(
       this.#servers.map((history) => history.stateAt(at)),
       at,
@@ -144,7 +158,8 @@ export class History {
       (witness !== undefined && !mayLackQuorum) ||
       this.#spansWithQuorum.some(({ from, to }) => from <= at && at < to);
     const unlessStopped = isLed && !isPresumedStopped ? 'yes' : 'unknown';
-    return { states, witness, isPresumedStopped, writes: isStopped ? 'no' : unlessStopped };
+    const quorum = isStopped ? 'no' : unlessStopped;
+    return { states, witness, isPresumedStopped, quorum, writes: quorum };
   }
 
   /** Nobody serves without its leader, and the leader's log would show the loss of a follower. */
@@ -177,7 +192,7 @@ export class History {
     const phases = this.#findPhases();
     const proven = runsWhere(
       phases,
-      ({ writes, witness }) => writes !== 'yes' && witness !== undefined,
+      ({ quorum, witness }) => quorum !== 'yes' && witness !== undefined,
     ).flatMap((run): Span[] => {
       const term = run.phases.at(-1)?.witness?.period;
       const goesOn = this.at(run.to).states.some(
@@ -190,7 +205,7 @@ export class History {
         : quorumsOf(this.cluster).spansWithQuorum({ from: instant(run.from), to: instant(run.to) });
     });
     this.#spansWithQuorum = [...this.#spansWithQuorum, ...proven];
-    return (this.#phases = proven.length > 0 ? this.#findPhases() : phases);
+    return (this.#phases = this.#withDisks(proven.length > 0 ? this.#findPhases() : phases));
   }
 
   #findPhases(): Phase[] {
@@ -211,7 +226,7 @@ export class History {
     const times = [...changes].filter((at) => start <= at && at <= span.to).sort((a, b) => a - b);
     return times
       .slice(0, -1)
-      .map((from, index) => ({ from, to: times[index + 1] ?? from, ...this.at(from) }));
+      .map((from, index) => ({ from, to: times[index + 1] ?? from, ...this.#withoutDisksAt(from) }));
   }
 
   /** The phases that overlap a span, cut to it. */
@@ -308,7 +323,7 @@ export const outagesIn = cached((cluster: Cluster): { outages: ServerOutage[]; s
   };
 });
 
-/** The history before diagnosis, for rules and advice. It lacks the pauses that only rules find. */
+/** The history from the roles alone, which reads no log. Its outages begin when they were noticed. */
 export const historyOf = cached(
   (cluster: Cluster): History => new History(cluster, outagesIn(cluster).outages),
 );

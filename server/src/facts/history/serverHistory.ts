@@ -96,7 +96,7 @@ export class ServerHistory {
         certain.to,
         outage.silentSince ?? from,
         this.#terms.get(outage.lostRole)?.silentSince ?? from,
-        outage.cause?.pause?.to ?? to,
+        outage.pause?.to ?? to,
         earliestElection(absence),
       );
     }
@@ -128,7 +128,7 @@ export class ServerHistory {
     const isPresumedOut = absence ? at < absence.certain.from : isBeforeStart;
     const describeProcess = (): State['process'] => {
       if (serving === 'unknown' && !isPresumedOut) return 'unknown';
-      const pause = absence?.outage.cause?.pause;
+      const pause = absence?.outage.pause;
       if (pause && at < pause.to) return 'frozen';
       if (period) return processIn(period, server.peerReports?.get(period));
       return absence ? 'unresponsive' : 'down';
@@ -176,16 +176,15 @@ export const quorumProvenUntil = (server: Server, term: RolePeriod): number =>
     ? Math.max(term.servingFrom ?? -Infinity, term.to - timeoutAt(server, term.to) - 2 * server.pingMs)
     : Infinity;
 
-/** Whether a server lost its role while its leader went on. An observer then returns to the same epoch. */
-const wasDropped = ({ outage: { server, lostRole, to, isOwnFault, isOpen } }: Absence): boolean =>
-  isOwnFault === true ||
-  (lostRole.role === 'observing' && !isOpen && !differ(periodBegunBy(server, to)?.epoch, lostRole.epoch));
+/** Whether an observer lost its role while its leader went on. It then returns to the same epoch. */
+const wasDropped = ({ outage: { server, lostRole, to, isOpen } }: Absence): boolean =>
+  lostRole.role === 'observing' && !isOpen && !differ(periodBegunBy(server, to)?.epoch, lostRole.epoch);
 
 /** The earliest time at which a lost leader can be replaced: its followers first wait for their timeout. */
 export const earliestElection = ({ outage, from }: Absence): number =>
   outage.lostRole.role === 'leading' &&
   !outage.nextRole.startsAtLastRecord &&
-  !outage.cause?.pause?.isLowerBound &&
+  !outage.pause?.isLowerBound &&
   peerReportOf(outage)?.how !== 'looking'
     ? Math.min(noticedAt(outage), from + timeoutAt(outage.server, from))
     : from;

@@ -3,10 +3,7 @@ import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { isQuorumWithout } from '../quorum.ts';
-import { isSizeKnown, type Phase } from './history.ts';
-
-/** A phase, with the servers whose disks held up all writes in it. */
-export type WritePhase = Phase & { readonly stalled?: readonly Server[] };
+import type { Phase } from './history.ts';
 
 /** The slow fsyncs of a server. One thread makes them, so they follow each other. */
 const fsyncsOf = cached(({ troubles }: Server): Span[] =>
@@ -27,7 +24,7 @@ function fsyncsIn(server: Server, { from, to }: Span): Span[] {
  * Marks where slow disks stopped writes. A server acknowledges nothing during an fsync, but it still answers
  * pings, so the leader may keep its role.
  */
-export const withStalledWrites = (phases: readonly Phase[], cluster: Cluster): WritePhase[] =>
+export const withStalledWrites = (phases: readonly Phase[], cluster: Cluster): Phase[] =>
   phases.flatMap((phase) => {
     if (phase.writes === 'no' || cluster.voters <= 1) return phase;
     const changes = phase.states
@@ -35,19 +32,20 @@ export const withStalledWrites = (phases: readonly Phase[], cluster: Cluster): W
       .flatMap(({ from, to }) => [from, to])
       .filter((at) => phase.from < at && at < phase.to);
     const times = [phase.from, ...new Set(changes)].sort((a, b) => a - b);
-    return times.map((from, index) =>
+    const parts = times.map((from, index) =>
       markStalled({ ...phase, from, to: times[index + 1] ?? phase.to }, cluster),
     );
+    return parts.every(({ writes }) => writes === phase.writes) ? phase : parts;
   });
 
-function markStalled(phase: Phase, cluster: Cluster): WritePhase {
+function markStalled(phase: Phase, cluster: Cluster): Phase {
   const { states, from } = phase;
   const stalled = states.flatMap(({ server, serving, absence }) =>
     fsyncsIn(server, serving === 'no' && absence ? { from: absence.from, to: phase.to } : phase).length > 0
       ? server
       : [],
   );
-  if (stalled.length === 0 || !isSizeKnown(cluster)) return phase;
+  if (stalled.length === 0) return phase;
   const out = states.flatMap(({ server, serving }) => (serving === 'no' ? server : []));
   if (!isQuorumWithout([...out, ...stalled], from, cluster)) return { ...phase, writes: 'no', stalled };
   // Disks often stall together, and only a server's own log would show that.

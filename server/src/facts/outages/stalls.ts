@@ -64,7 +64,7 @@ async function leadersFrozenToo(
     const pause = await pauseUntil(at, server, cluster);
     const period = pause && periodAt(server, pause.from);
     const keptMs = Math.max(server.timeoutMs / 2, NEAR_MS);
-    if (period && pause.to - pause.from > server.timeoutMs && period.to > pause.to + keptMs)
+    if (period && pause.to - pause.from >= server.timeoutMs && period.to > pause.to + keptMs)
       stalls.push({
         server,
         from: pause.from,

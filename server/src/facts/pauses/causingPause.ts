@@ -4,6 +4,7 @@ import { type Cluster, type ServerPause } from '../cluster.ts';
 import { processEndOf } from '../ends/processEnd.ts';
 import { capturedFreeze, capturedSilences } from '../links/capturedSilence.ts';
 import { trafficOf } from '../links/traffic/traffic.ts';
+import { messagesOf } from '../messages/messages.ts';
 import { NEAR_MS } from '../outages/failures.ts';
 import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
 import { findCausingSlowFsync } from '../storage/slowFsync.ts';
@@ -26,6 +27,7 @@ export const findCausingPause = cached(
     else if (end) loggedPause = end.pause;
     else loggedPause = await pauseUntil(outage.from, outage.server, cluster);
     if (loggedPause?.location) return withMonitorCause(loggedPause);
+    if (loggedPause && (await wasSyncing(loggedPause, outage))) return undefined;
     if (end || findCausingSlowFsync(outage, cluster)) return loggedPause;
     const traffic = await trafficOf(outage, cluster);
     if (traffic && isBrokenOneWay(traffic)) return undefined;
@@ -36,6 +38,15 @@ export const findCausingPause = cached(
     return capturedPause ?? loggedPause;
   },
 );
+
+/** If a learner logs the end of a sync this soon after a silence, the silence was the sync. */
+const SYNC_LOGGED_WITHIN_MS = 500;
+
+/** A learner logs nothing while it receives a snapshot, so that silence is not a freeze. */
+async function wasSyncing({ to }: ServerPause, { server, nextRole }: ServerOutage): Promise<boolean> {
+  const resumed = { from: to, to: shift(to, SYNC_LOGGED_WITHIN_MS) };
+  return (await messagesOf(server, ['epoch-accepted'], resumed)).some(({ at }) => at < nextRole.from);
+}
 
 /**
  * Finds the pause behind an outage that no complete log shows. Silence proves nothing in an excerpt, so this

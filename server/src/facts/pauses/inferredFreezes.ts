@@ -247,9 +247,7 @@ function inferFromResume(
     ),
   );
   const hasElection = !isQuorumWithout(lookingPeers, to, cluster);
-  const hasSteppedDown = periodAt(server, shift(to, server.timeoutMs))?.role !== 'leading';
-  const wereLearnersGone = (isUnusual || hasSteppedDown) && foundLearnersGone(server, to);
-  if (!hasElection && !wereLearnersGone) return undefined;
+  if (!hasElection && !foundLearnersGone(server, to, cluster)) return undefined;
   const how = hasElection
     ? t('its log is silent, and the other servers started a leader election')
     : t('its log is silent, and afterwards it found that its followers had closed their connections');
@@ -258,15 +256,20 @@ function inferFromResume(
 }
 
 /**
- * Whether a leader timed out on one learner and saw another close its connection, both at one moment. A
- * running leader sees each when it happens, and a broken network delivers no close.
+ * Whether a leader timed out on one learner and saw another close its connection, both at one moment, and so
+ * lost its quorum. A running leader sees each when it happens, and a broken network delivers no close.
  */
-function foundLearnersGone(server: Server, at: Instant): boolean {
+function foundLearnersGone(server: Server, at: Instant, cluster: Cluster): boolean {
   const losses = troublesBetween(server, { from: at, to: shift(at, IMMEDIATE_MS) });
   const { closed, reset } = NETWORK_FAILURES;
+  const gone = cluster.members.filter(({ myid }) =>
+    losses.some(({ learnerId }) => myid !== undefined && learnerId === myid),
+  );
+  const hasSteppedDown = periodAt(server, shift(at, server.timeoutMs))?.role !== 'leading';
   return (
     losses.some(({ category, lacksAck }) => category === 'learner-silence' && !lacksAck) &&
-    losses.some((loss) => loss.category === 'learner-hung-up' && failedWith(loss, closed, reset))
+    losses.some((loss) => loss.category === 'learner-hung-up' && failedWith(loss, closed, reset)) &&
+    (hasSteppedDown || !isQuorumWithout(gone, at, cluster))
   );
 }
 

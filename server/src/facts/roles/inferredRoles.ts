@@ -198,7 +198,8 @@ class RoleInference {
     const dueMs = this.#voteGapMs > SAME_EVENT_MS ? 2 * this.#voteGapMs : 0;
     const isLongSearch = initial?.role === 'looking' && initial.to - initial.from > 2 * STATE_TOLERANCE_MS;
     const ownDueMs = isLongSearch && this.periods.at(-2) === initial ? STATE_TOLERANCE_MS : 0;
-    const mayHaveJoined = service?.startBound === 'earliest' && end - service.from < Math.max(dueMs, ownDueMs);
+    const mayHaveJoined =
+      service?.startBound === 'earliest' && end - service.from < Math.max(dueMs, ownDueMs);
     if (mayHaveJoined) this.periods.pop();
     const last = this.periods.at(-1);
     if (!last) return;

@@ -91,7 +91,11 @@ function withLastSilences(observations: readonly PeerObservation[]): PeerObserva
  * Derives observations from the votes that a server sent, and from its closed election connections. `startedAt` is
  * the start with which its own log begins.
  */
-function inferFromVotes(myid: number, startedAt: Instant | undefined, peers: readonly Peer[]): PeerObservation[] {
+function inferFromVotes(
+  myid: number,
+  startedAt: Instant | undefined,
+  peers: readonly Peer[],
+): PeerObservation[] {
   const allSigns = peers
     .flatMap(({ server, signs }) =>
       signs.filter(({ serverId }) => serverId === myid).map((sign) => ({ reporter: server, ...sign })),

@@ -34,7 +34,9 @@ async function isStaleSync(period: RolePeriod, server: Server, servers: readonly
     const lines = await messagesOf(leader, ['learner-connected', 'learner-goodbye'], sync);
     const connection = lines.findLast(({ fields }) => fields['peerMyid'] === server.myid);
     const address = connection?.fields['address'];
-    const goodbye = lines.findLast(({ kind, fields }) => kind === 'learner-goodbye' && fields['address'] === address);
+    const goodbye = lines.findLast(
+      ({ kind, fields }) => kind === 'learner-goodbye' && fields['address'] === address,
+    );
     if (goodbye && goodbye.at < servingFrom - SAME_EVENT_MS) return true;
   }
   return false;

@@ -62,7 +62,7 @@ const isFirstStart = ({ to }: Span, history: History): boolean =>
 
 /** Says what the clients saw, and why the servers' logs do not show the state. */
 async function unknownState(moment: Span, answer: Correlation, history: History): Promise<EnsembleState> {
-  const hadQuorum = history.phasesIn(moment).some(({ writes }) => writes === 'yes');
+  const hadQuorum = history.phasesIn(moment).some(({ quorum }) => quorum === 'yes');
   const witnesses = await witnessesAt(moment, history.cluster);
   const [title = t("ZooKeeper's state is unknown."), ...details] = [
     ...(hadQuorum ? [t('ZooKeeper had a quorum for at least a part of this time.')] : []),
@@ -105,7 +105,9 @@ async function stateByWrites({ from, to }: Span, { cluster }: History): Promise<
 const mayBeOnlyQuiet = ({ states }: Phase): boolean => only(states)?.absence?.start === 'earliest';
 
 const isServingThroughout = (phases: readonly Phase[], { from, to }: Span): boolean =>
-  phases[0]?.from === from && phases.at(-1)?.to === to && phases.every(({ writes }) => writes === 'yes');
+  phases[0]?.from === from &&
+  phases.at(-1)?.to === to &&
+  phases.every(({ quorum, writes }) => quorum === 'yes' && writes !== 'no');
 
 const stateOf = (
   writes: EnsembleState['writes'],
@@ -184,8 +186,9 @@ function servingState(
     only([...new Set(phases.map((phase) => phase.witness?.period))])?.role === 'leading' && witness;
   const isNamedByFinding = out.every(({ node }) => isSubjectOf(answer.incident, node));
   const isComplete = servings.length > 1 && out.length + unknown.length === 0;
+  const { instant: pivot } = answer.pivot;
   return stateOf(
-    'yes',
+    phases.find(({ to }) => to > pivot)?.writes ?? 'yes',
     isKept ? keptQuorumText() : t('ZooKeeper had a quorum at this time.'),
     [
       isComplete && t('{0} servers were available.', servings.length),

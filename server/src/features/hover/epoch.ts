@@ -69,8 +69,8 @@ function lastLedIn(epoch: number, history: History): Map<string, number> {
   const { cluster } = history;
   const ends = new Map<string, number>();
   for (const leadership of leadershipsOf(cluster).filter(({ period }) => period.epoch === epoch)) {
-    const last = history.phasesIn(leadership).findLast(({ writes, witness }) => {
-      const period = writes === 'yes' ? witness?.period : undefined;
+    const last = history.phasesIn(leadership).findLast(({ quorum, witness }) => {
+      const period = quorum === 'yes' ? witness?.period : undefined;
       return period?.role === 'leading'
         ? period === leadership.period
         : period && leadershipFollowedIn(period, cluster) === leadership;

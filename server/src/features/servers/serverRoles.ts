@@ -1,7 +1,6 @@
 import { knownPeriodOf } from '../../correlation/serverRole.ts';
 import { type Cluster, isAnonymous, type Server } from '../../facts/cluster.ts';
 import { type History, runsWhere } from '../../facts/history/history.ts';
-import { withStalledWrites, type WritePhase } from '../../facts/history/stalledWrites.ts';
 import type { Interval, Span } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { RoleSpan } from '../../protocol/timeline.ts';
@@ -9,13 +8,7 @@ import type { RoleSpan } from '../../protocol/timeline.ts';
 /** Returns the roles of a server in a span, split where it started and stopped serving clients. */
 export function rolesIn(server: Server, span: Interval, history: History): RoleSpan[] {
   const spans: RoleSpan[] = [];
-  // Slow fsyncs are drawn where they stopped writes during an outage.
-  const phases = history
-    .phasesIn(span)
-    .flatMap((phase): WritePhase[] =>
-      phase.states.some(({ absence }) => absence) ? withStalledWrites([phase], history.cluster) : [phase],
-    );
-  for (const { from, to, states, stalled } of phases) {
+  for (const { from, to, states, stalled } of history.phasesIn(span)) {
     const state = states.find((other) => other.server === server);
     if (!state?.period) continue;
     const { role = 'unknown', epoch } = knownPeriodOf(state) ?? {};
@@ -42,7 +35,7 @@ export function writeStops(incidents: readonly Span[], history: History): Span[]
     const rest = { from: Math.max(end, incident.from), to: incident.to };
     if (rest.from >= rest.to) return [];
     end = rest.to;
-    const phases = withStalledWrites(history.phasesIn(rest), history.cluster);
+    const phases = history.phasesIn(rest);
     return runsWhere(phases, ({ writes }) => writes === 'no').map(({ from, to }) => ({ from, to }));
   });
 }

@@ -51,7 +51,9 @@ export function rolePeriods(roleHistories: readonly LogRoleHistory[]): RolePerio
 }
 
 const isOfFailedStart = ({ role, from, to, startsAtLastRecord }: RolePeriod): boolean =>
-  role === 'starting' || (role === 'down' && !startsAtLastRecord) || (role === 'unknown' && to - from < MAX_REREAD_MS);
+  role === 'starting' ||
+  (role === 'down' && !startsAtLastRecord) ||
+  (role === 'unknown' && to - from < MAX_REREAD_MS);
 
 class RoleTracker {
   readonly periods: MutablePeriod[] = [];
@@ -281,7 +283,12 @@ class RoleTracker {
     const last = this.#current;
     if (!first || !last?.isPortTaken || at - last.from <= EXITING_MS) return;
     if (!this.periods.every(isOfFailedStart)) return;
-    this.periods.splice(0, Infinity, { from: first.from, to: last.to, role: 'unknown', hasSecondStart: true });
+    this.periods.splice(0, Infinity, {
+      from: first.from,
+      to: last.to,
+      role: 'unknown',
+      hasSecondStart: true,
+    });
   }
 
   /** Begins a run at a later line of a startup, unless its first line has done so. */

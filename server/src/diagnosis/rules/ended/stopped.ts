@@ -68,9 +68,6 @@ export const stopped: Rule = {
         startUnlessStopIntended(deployment, servers),
       ],
       plannedRestart: 'yes',
-      // The preceding lines are from a second process that failed to start, so only the GC log shows when
-      // this one ended.
-      ...(outage.lostRole.hasSecondStart && end.jvmEnd && { since: end.jvmEnd.at }),
       ...evidence,
     });
   },

@@ -28,7 +28,6 @@ export const unresponsive: Rule = {
           'Check the uptime and the system log of the host of {0}. If it hangs again, take a thread dump with jstack before you restart it.',
           serverName(outage.server),
         ),
-      since: end.silentSince,
       ...(end.how === 'killed' && { kind: 'crashed' }),
       plannedRestart: 'no',
       ...(await endEvidence(outage, end, cluster)),

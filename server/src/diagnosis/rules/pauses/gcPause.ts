@@ -3,6 +3,7 @@ import type { Cluster, Server, ServerPause } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
+import { findOngoingGc } from '../../../facts/pauses/ongoingGc.ts';
 import { gcPausesOf } from '../../../facts/pauses/serverPauses.ts';
 import { instant } from '../../../log/instant.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
@@ -10,7 +11,7 @@ import { formatSpan } from '../../../protocol/spans.ts';
 import { longestPause, pauseName, upperBoundOfPauses } from '../../pauseTexts.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { gcFix, cpuStarvationSentence } from './gcFix.ts';
-import { findOngoingGc } from './unfinishedGc.ts';
+import { describeOngoingGc } from './unfinishedGc.ts';
 
 /** For how long after the first pause an outage is searched for a longer one, in ms. */
 const MAX_SEARCH_MS = 60_000;
@@ -29,7 +30,8 @@ export const gcPause: Rule = {
     const pause = await findCausingPause(outage, cluster);
     if (pause?.cause !== 'gc') return undefined;
     const first = await describeGcPause(pause, outage.server, cluster);
-    const next = outage.isOpen && (await findOngoingGc(outage.server, cluster));
+    const ongoing = outage.isOpen && (await findOngoingGc(outage.server, cluster));
+    const next = ongoing && describeOngoingGc(ongoing, outage.server, cluster);
     const { timeoutMs, pingMs } = outage.server;
     // A GC that began just before all logs end may be a short one.
     if (next && Math.abs(next.at - pause.to) <= timeoutMs && (cluster.span?.to ?? 0) - next.at > pingMs)
@@ -49,7 +51,6 @@ export const gcPause: Rule = {
       ...longer,
       verbPhrase: t('{0}, and then {1}', first.verbPhrase, longer.verbPhrase),
       evidence: [...first.evidence, ...longer.evidence],
-      since: pause.from,
       pause,
       longerPause,
     };

@@ -1,21 +1,15 @@
 import { t } from '#translate';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { formatAnswerTime } from '../../../facts/clocks/answerZone.ts';
-import { type Cluster, type Server, timeoutAt } from '../../../facts/cluster.ts';
+import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { asEvidence, type Evidence, withRole } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
-import { gcLogSpans } from '../../../facts/pauses/gcEvidence.ts';
-import { lastRecordOf } from '../../../facts/pauses/logSilences.ts';
-import { gcPausesOf } from '../../../facts/pauses/serverPauses.ts';
+import { findSilencingGc } from '../../../facts/pauses/ongoingGc.ts';
 import type { UnfinishedGc } from '../../../facts/pauses/unfinishedGc.ts';
-import { overlapMs, shift } from '../../../log/instant.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
-
-/** Allows for a timeout that is logged late, and for clocks that differ too little to be corrected, in ms. */
-const SLACK_MS = 500;
 
 export const unfinishedGc: Rule = {
   id: 'jvm-pause/unfinished',
@@ -30,18 +24,12 @@ export const unfinishedGc: Rule = {
     fix: 'Check the host for swapping and a lack of CPU. Read the GC log again: the end of the pause shows why it was long. If the process is gone, check `dmesg`.',
   },
   async whyDown(outage, cluster) {
-    const { server, isOpen } = outage;
+    const { server } = outage;
     const report = peerReportOf(outage);
-    if (!isOpen || report?.how !== 'silence') return undefined;
-    const gc = await findOngoingGc(server, cluster);
-    if (!gc) return undefined;
-    const { reporter, loggedAt, location } = report;
-    // After its last answer, it can have run only until the next ping. Other pauses may have come first.
-    const unheard = { from: shift(loggedAt, -timeoutAt(reporter, loggedAt)), to: gc.at };
-    if (gc.at < unheard.from - SLACK_MS || gc.at > loggedAt) return undefined;
-    const earlier = await gcPausesOf(server, unheard, { minMs: 0 });
-    const pausedMs = earlier.reduce((sum, pause) => sum + overlapMs(pause, unheard), 0);
-    if (gc.at - unheard.from - pausedMs > server.pingMs + SLACK_MS) return undefined;
+    const silencing = await findSilencingGc(outage, cluster);
+    if (!report || !silencing) return undefined;
+    const { reporter, location } = report;
+    const gc = describeOngoingGc(silencing, server, cluster);
     const name = serverName(server);
     const timeout = reporter.troubles.find((trouble) => isSameLine(trouble, location));
     return {
@@ -63,18 +51,16 @@ export const unfinishedGc: Rule = {
         checkKernelLog(t('If its process is gone, look in dmesg for a kill.'), servers),
       ],
       evidence: [gc.evidence, withRole('effect', troubleEvidence(timeout, cluster))],
-      since: pausedMs > server.pingMs ? unheard.from : gc.at,
     };
   },
 };
 
-/** Describes the pause in which the newest GC log of a server ends, unless the server logged anything later. */
-export async function findOngoingGc(
+/** Describes the pause in which the GC log of a server ends. */
+export function describeOngoingGc(
+  gc: UnfinishedGc,
   server: Server,
   cluster: Cluster,
-): Promise<(UnfinishedGc & { verbPhrase: string; evidence: Evidence | undefined }) | undefined> {
-  const gc = (await gcLogSpans(server.gcLogs)).sort((a, b) => b.to - a.to)[0]?.unfinished;
-  if (!gc || lastRecordOf(server, cluster) > gc.at + 1) return undefined;
+): UnfinishedGc & { verbPhrase: string; evidence: Evidence | undefined } {
   const timeOfDay = formatAnswerTime(gc.at, cluster).replaceAll(/^\S+ |\.\d+/g, '');
   const verbPhrase = t('began a {0} at {1}, and its GC log shows no end', gc.name, timeOfDay);
   return { ...gc, verbPhrase, evidence: asEvidence(gc, t('{0} began a {1}', serverName(server), gc.name)) };

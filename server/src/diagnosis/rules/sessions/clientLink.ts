@@ -57,7 +57,7 @@ export const clientLink: Rule = {
       ({ server, from }) =>
         loss.at <= from &&
         from <= loss.at + server.timeoutMs &&
-        historyOf(cluster).at(from + server.pingMs).writes !== 'yes',
+        historyOf(cluster).at(from + server.pingMs).quorum !== 'yes',
     );
     const mayBeLeader = !hasServerLogs && !isAlone;
     const fix = (): string =>
