@@ -27,7 +27,7 @@ it('takes a vote that is repeated every minute for one search, unless it has new
     runs('10:12:40'),
   ];
   const [search = '', ...others] = await seenByFollower(...votes(() => '0x100000005'));
-  assert.match(search, /still outside the quorum.* lasted at least 2 min/);
+  assert.match(search, /outside the quorum for at least 2 min.* do not show whether it has rejoined/);
   assert.deepEqual(others, []);
   assert.equal((await seenByFollower(...votes((index) => `0x10000001${index}`))).length, 3);
 });

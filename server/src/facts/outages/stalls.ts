@@ -50,7 +50,9 @@ async function leadersFrozenToo(
   const stalls: ServerOutage[] = [];
   for (const outage of knownOutages) {
     const { server: follower, lostRole } = outage;
-    const at = peerReportOf(outage)?.loggedAt ?? outage.from;
+    const report = peerReportOf(outage);
+    const timedOutAt = report?.how === 'silence' ? report.loggedAt : undefined;
+    const at = timedOutAt ?? outage.from;
     const leader = leadershipAt(cluster, at - follower.timeoutMs);
     // A leader that steps down has an outage of its own.
     if (lostRole.role !== 'following' || !leader || leader.to < at + follower.timeoutMs / 2) continue;
@@ -64,7 +66,9 @@ async function leadersFrozenToo(
     const pause = await pauseUntil(at, server, cluster);
     const period = pause && periodAt(server, pause.from);
     const keptMs = Math.max(server.timeoutMs / 2, NEAR_MS);
-    if (period && pause.to - pause.from >= server.timeoutMs && period.to > pause.to + keptMs)
+    if (!period || period.to <= pause.to + keptMs) continue;
+    const hasTimedOutOnResume = pause.isLowerBound === true && timedOutAt !== undefined;
+    if (pause.to - pause.from > server.timeoutMs || hasTimedOutOnResume)
       stalls.push({
         server,
         from: pause.from,

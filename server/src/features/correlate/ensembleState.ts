@@ -186,9 +186,8 @@ function servingState(
     only([...new Set(phases.map((phase) => phase.witness?.period))])?.role === 'leading' && witness;
   const isNamedByFinding = out.every(({ node }) => isSubjectOf(answer.incident, node));
   const isComplete = servings.length > 1 && out.length + unknown.length === 0;
-  const { instant: pivot } = answer.pivot;
   return stateOf(
-    phases.find(({ to }) => to > pivot)?.writes ?? 'yes',
+    'yes',
     isKept ? keptQuorumText() : t('ZooKeeper had a quorum at this time.'),
     [
       isComplete && t('{0} servers were available.', servings.length),

@@ -107,7 +107,6 @@ export const leaderCutOff: Rule = {
           : capturePackets(deployment, [leader.server]),
       ],
       evidence: [leader.cause.evidence[0], provenCause?.evidence[0]],
-      since,
     };
     const sides = certainty === 'possible' ? undefined : await findSides(leader, cluster);
     return sides ? withSides(finding, sides, outages, provenCause) : finding;
@@ -129,7 +128,7 @@ function withSides(
   outages: readonly DiagnosedOutage[],
   provenCause: Finding | undefined,
 ): SharedFinding {
-  const { outage: leader, effects: _effects, since: _since, ...ofLeader } = finding;
+  const { outage: leader, effects: _effects, ...ofLeader } = finding;
   const others = formatServerList(sides.quorum);
   const ofSide: Finding = {
     ...ofLeader,
