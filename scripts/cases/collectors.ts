@@ -2,7 +2,6 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { csvFormat } from 'd3-dsv';
 
 /** The log of one program. Its timestamps are taken for UTC. */
 export interface ProgramLog {
@@ -104,32 +103,4 @@ export function collected(form: FormName, logs: readonly ProgramLog[]): Map<stri
   for (const [file, line] of rowsOf(logs).map<ReturnType<Form>>(FORMS[form]))
     files.set(file, `${files.get(file) ?? ''}${line}\n`);
   return files;
-}
-
-const millis = ({ at }: Row): string => new Date(at).toISOString();
-
-/** The columns of the CSV that a log platform exports. */
-export const EXPORTS = {
-  Kibana: (row) => ({
-    '@timestamp': millis(row),
-    'kubernetes.pod.name': row.host,
-    'kubernetes.container.name': row.program,
-    message: row.text,
-  }),
-  Splunk: (row) => ({
-    _raw: row.text,
-    _time: millis(row),
-    host: row.host,
-    source: `/var/log/${row.program}/${row.program}.log`,
-  }),
-} satisfies Record<string, (row: Row) => object>;
-
-/** Returns an export, newest line first. Each host also runs a proxy, so that it has several programs. */
-export function exported(columns: (row: Row) => object, logs: readonly ProgramLog[]): Map<string, string> {
-  const rows = rowsOf(logs).flatMap((row, index) =>
-    index % 20 > 0
-      ? row
-      : [row, { ...row, program: 'proxy', text: `[${millis(row)}] "GET /metrics HTTP/1.1" 200 ${index}` }],
-  );
-  return new Map([['export.csv', `${csvFormat(rows.reverse().map(columns))}\n`]]);
 }

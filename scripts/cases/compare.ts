@@ -59,7 +59,7 @@ export async function compare(cases: readonly Case[], dist: string, commit: stri
   return changed;
 }
 
-export function write(path: string, text: string): void {
+function write(path: string, text: string): void {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
 }
@@ -90,7 +90,7 @@ async function transcriptOf(truth: Truth, product: Product): Promise<string> {
 }
 
 /** Hashes all that an answer depends on, apart from the build: the logs, and how it was asked for. */
-export function fingerprintOf(folder: string, question: unknown): string {
+function fingerprintOf(folder: string, question: unknown): string {
   const hash = createHash('sha1').update(JSON.stringify(question));
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' }).sort()) {
     const path = join(folder, name);

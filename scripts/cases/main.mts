@@ -7,9 +7,6 @@ import { build, buildCommit } from './builds.ts';
 import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
 import { judgeViews } from './checks/views.ts';
 import { compare } from './compare.ts';
-import { hold } from './hold/hold.ts';
-import { inputsOf } from './hold/inputs.ts';
-import { reportLosses } from './hold/losses.ts';
 import { LanguageServers } from './languageServer.ts';
 import { caseOfEntry, parseKnownFailures, report } from './report.ts';
 import { answersOf, compareReworded } from './reworded.ts';
@@ -20,8 +17,6 @@ const USAGE = `Usage: npm run cases -- [SET[/CASE]…] [OPTION]
 
 Judges the answers about the cases in test/cases.
   --compare COMMIT  Show how the answers differ from those of COMMIT. Also takes ./FOLDER with any logs
-  --hold COMMIT     Fail if a server, finding, note, filter or setting of COMMIT is lost, also in collectors' forms
-  --all-forms       With --hold or --extract: use every form of each case
   --reworded        Also check that nothing else changes when every text of ours is replaced by another
   --commit COMMIT   Use COMMIT instead of the working tree
   --extract FOLDER  Only write the logs of the cases into FOLDER`;
@@ -58,8 +53,6 @@ async function main(): Promise<void> {
   const { values, positionals } = parseArgs({
     options: {
       compare: { type: 'string' },
-      hold: { type: 'string' },
-      'all-forms': { type: 'boolean' },
       commit: { type: 'string' },
       extract: { type: 'string' },
       reworded: { type: 'boolean' },
@@ -68,28 +61,17 @@ async function main(): Promise<void> {
     allowPositionals: true,
   });
   if (values.help) return console.log(USAGE);
-  const folders = values.compare || values.hold ? positionals.filter(isPath) : [];
+  const folders = values.compare ? positionals.filter(isPath) : [];
   const names = positionals.filter((name) => !folders.includes(name));
   const cases = [
     ...(names.length > 0 || folders.length === 0 ? listCases(names) : []),
     ...folders.map(typedPath).map(caseOfFolder),
   ];
   if (values.extract) {
-    for (const { name, writeTo } of values['all-forms'] ? inputsOf(cases, true) : cases)
-      await writeTo(join(typedPath(values.extract), name));
+    for (const { name, writeTo } of cases) await writeTo(join(typedPath(values.extract), name));
     return;
   }
   const dist = values.commit ? join(buildCommit(values.commit), 'dist') : build();
-  if (values.hold) {
-    const results = await hold(inputsOf(cases, values['all-forms']), dist, buildCommit(values.hold));
-    const { text, failed } = reportLosses(
-      results,
-      readFileSync(join(CASES_FOLDER, 'correctedResults.txt'), 'utf8'),
-    );
-    console.log(text);
-    process.exitCode = failed > 0 ? 1 : 0;
-    return;
-  }
   const count = await (values.compare
     ? compare(cases, dist, values.compare)
     : judgeAll(cases, dist, values.reworded));

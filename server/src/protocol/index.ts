@@ -1,7 +1,7 @@
 /**
  * The messages between clients and the server: plain data that survives JSON. Imports nothing from other
- * folders. Lines are 0-based. Instants are milliseconds since the Unix epoch, and may have fractions. Field
- * names are part of the released JSON output and cannot change: `words` is a translated text for the user,
+ * folders. Lines are 0-based. Instants are milliseconds since the Unix epoch, and may have fractions. The
+ * fields that `docs/reference/json.md` shows keep their names: `words` is a translated text for the user,
  * `node` is a server's name, and `at` is usually the location of a log line.
  */
 export type * from './assistants.ts';

@@ -1,5 +1,8 @@
+import { localPath } from '../files/fileUris.ts';
 import type { LogFile } from '../files/logFile.ts';
 import { canonicalZone } from '../log/zone.ts';
+import { parseBundleUri } from '../protocol/documentUris.ts';
+import { parseLevel } from '../protocol/merged.ts';
 
 /** The user's settings, parsed and with defaults applied. */
 export interface Settings {
@@ -120,7 +123,7 @@ export function hostPathOf({ uri, path = uri, stated, sharedFile }: NamedFile): 
 
 /**
  * Finds the setting of a log. One in a shared file also has the setting of that file, and that of its
- * {@link hostPathOf}. The rules are those of {@link settingFor}.
+ * {@link hostPathOf}. One in an archive or a converted export has that of the file on disk. The rules are those of {@link settingFor}.
  */
 export function settingOfLog<Value>(
   settings: readonly NodeSetting<Value>[],
@@ -128,25 +131,30 @@ export function settingOfLog<Value>(
   node: string | undefined,
 ): NodeSetting<Value> | undefined {
   const own = settingFor(settings, log.path ?? log.uri, node);
-  const file = log.sharedFile?.();
-  if (!file || (own && !own.pattern.includes('*'))) return own;
+  if (settings.length === 0 || (own && !own.pattern.includes('*'))) return own;
   const exact = settings.filter(({ pattern }) => !pattern.includes('*'));
+  const container = localPath(parseBundleUri(log.uri)?.file ?? '');
+  const ofContainer = container === undefined ? undefined : settingFor(exact, container, undefined);
+  const file = log.sharedFile?.();
+  if (!file) return ofContainer ?? own;
   const filePath = file.path ?? file.uri;
   return (
     exact.findLast(({ pattern }) => listsLabelsOf(pattern, log)) ??
     settingFor(exact, hostPathOf(log), undefined) ??
     settingFor(exact, filePath, undefined) ??
+    ofContainer ??
     (own?.pattern === '*' ? undefined : own) ??
     settingFor(settings, filePath, undefined)
   );
 }
 
-/** Whether a key names a log by its labels, as 1.7 and earlier named those of logcli: `server.out zk1`. */
+/** Whether a key names a log by its labels, as 1.7 and earlier named those of logcli: `server.out zk1`, `info zk1`. */
 function listsLabelsOf(key: string, { stated }: NamedFile): boolean {
   if (!stated?.host || !key.includes(' ')) return false;
   const words = key.split(/[ /]/);
   const program = stated.file?.split('/').at(-1) ?? stated.program;
-  return words.includes(stated.host) && (program === undefined || words.includes(program));
+  const namesNoProgram = words.every((word) => word === stated.host || parseLevel(word) !== undefined);
+  return words.includes(stated.host) && (program === undefined || words.includes(program) || namesNoProgram);
 }
 
 /** Returns the server that the user assigned a file to. The editor names a file in an archive by its URI. */

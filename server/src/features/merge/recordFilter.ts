@@ -26,7 +26,7 @@ import {
   shownTemplateTest,
   storedTemplateTest,
   withConvertedLogs,
-  withPodNames,
+  withCurrentNames,
   withSplitLogs,
 } from './storedFilters.ts';
 import { Tracebacks, type TracedRecord } from './tracebacks.ts';
@@ -54,16 +54,16 @@ export async function withFilter<Result>(
     const evidence = hidesRoutine ? await evidenceLines(snapshot) : [];
     const counted = options.counted && (await countedRecords(options.counted.id, snapshot));
     const uris = logs.map(({ log }) => log.uri);
-    const isKnown = (name: string): boolean => logs.some((log) => hasLabelIn([name], log, snapshot));
-    const servers = withPodNames(options.servers, isKnown);
-    const unknown = servers.filter((name) => logsOfServer(name, logs, snapshot).length === 0);
+    const isKnown = (name: string): boolean => logsOfServer(name, logs, snapshot).length > 0;
+    const servers = withCurrentNames(options.servers, isKnown);
+    const unknown = servers.filter((name) => !isKnown(name));
     for (const name of unknown) {
       if (!options.onUnknownServer) throw new CannotAnswer(unknownServerText(name, logs, snapshot));
       options.onUnknownServer(t('The filter for {0} is ignored, because no log has that name.', name));
     }
     const named = {
       servers: servers.filter((name) => !unknown.includes(name)),
-      notServers: withPodNames(options.notServers, isKnown),
+      notServers: withCurrentNames(options.notServers, isKnown),
       logs: withSplitLogs(withConvertedLogs(options.logs, snapshot), uris),
       notLogs: withSplitLogs(withConvertedLogs(options.notLogs, snapshot), uris),
     };

@@ -1,8 +1,9 @@
 // Filters that an earlier release stored describe logs and their lines as that release read them.
-import { templateTest } from '../../facts/routine/template.ts';
+import { messageTemplate, templateTest } from '../../facts/routine/template.ts';
 import { messageOfWholeLine, withoutExportedProgram } from '../../files/logFile.ts';
 import { fileOf, isRemainder } from '../../files/partAt.ts';
 import type { Dialect } from '../../log/format.ts';
+import type { LogRecord } from '../../log/record.ts';
 import { readSyslogEntry } from '../../log/syslogHeader.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 import { podOfFolder } from '../../workspace/nodes/stated.ts';
@@ -14,6 +15,13 @@ export function storedTemplateTest(
 ): (item: RecordLines, dialect?: Dialect) => boolean {
   if (templates.length === 0) return () => false;
   const matches = templateTest(templates);
+  // The numbers that a template keeps, as in a command, have to match too.
+  const storedWords = new Set(
+    templates
+      .filter((text) => !/\d/.test(text))
+      .map(wordsIn)
+      .filter(Boolean),
+  );
   return (item, dialect) => {
     const { record, lines } = item;
     const message = formerMessage(item);
@@ -23,6 +31,7 @@ export function storedTemplateTest(
       matches(record) ||
       (message !== undefined && matches({ ...record, message })) ||
       (hasOwnException && matches({ ...record, fields: {} })) ||
+      bareTemplates(record, dialect).some((text) => storedWords.has(wordsIn(text))) ||
       (dialect?.unwrap !== undefined &&
         !dialect.catalogue &&
         wrappedMessages(item).some(
@@ -32,11 +41,36 @@ export function storedTemplateTest(
   };
 }
 
-/** The same for a filter that shows records. A line of a stack trace behind a collector's time used to be one. */
+const wordsIn = (template: string): string => template.match(/\p{L}+/gu)?.join(' ') ?? '';
+
+/** A logger's header, or the tags of a GC log. They are part of the message if a file mixes such logs. */
+const HEADER = /^[\d\s:,.TZ+-]{0,80}(?:\[.{0,300}\] - |(?:\[[^\]]{0,100}\]){2,8} )/;
+const PROGRAM = /^(?:\S{1,250} )?\S{1,250}: /;
+
+/**
+ * Lists the templates of a message without its header, program or exception. Releases split the lines of an export
+ * differently, and left the punctuation of its syntax in them.
+ */
+function bareTemplates({ message }: LogRecord, dialect: Dialect | undefined): string[] {
+  const texts = new Set(dialect?.unwrap ? [message, message.replace(PROGRAM, '')] : []);
+  if (HEADER.test(message)) texts.add(message.replace(HEADER, ''));
+  // A message of a known kind has another template, which masks whole paths.
+  return [...texts].flatMap((text) => [
+    messageTemplate({ message: text, fields: {} }),
+    messageTemplate({ kind: 'any', message: text, fields: {} }),
+  ]);
+}
+
+/**
+ * The same for a filter that shows records. A line of a stack trace behind a collector's time used to be one, and
+ * a quoted mail had no exceptions.
+ */
 export function shownTemplateTest(templates: readonly string[]): ReturnType<typeof storedTemplateTest> {
   const hasTemplate = storedTemplateTest(templates);
   return (item, dialect) =>
     hasTemplate(item, dialect) ||
+    (item.record.fields['exception'] !== undefined &&
+      hasTemplate({ ...item, record: { ...item.record, fields: {} } })) ||
     (dialect?.unwrap !== undefined &&
       !dialect.catalogue &&
       item.lines
@@ -68,8 +102,9 @@ function formerMessage({ record, lines }: RecordLines): string | undefined {
 export function namesLog(uris: readonly string[], uri: string, lines: readonly string[] = []): boolean {
   if (uris.length === 0) return false;
   const parts = isRemainder(uri) ? readSyslogEntry(lines) : undefined;
-  const former = parts ? `${fileOf(uri)}#${encodeURIComponent(`${parts.host} ${parts.tag}`)}` : uri;
-  return [uri, fileOf(uri), former].some((name) => uris.includes(name));
+  const former = parts ? [`${parts.host} ${parts.tag}`, parts.host] : [];
+  const formerUris = former.map((name) => `${fileOf(uri)}#${encodeURIComponent(name)}`);
+  return [uri, fileOf(uri), ...formerUris].some((name) => uris.includes(name));
 }
 
 /** Adds the URIs in the sorted copy of a file, which used to be read as it was. */
@@ -79,10 +114,11 @@ export const withConvertedLogs = (stored: readonly string[] = [], snapshot: Snap
     return converted === undefined ? uri : [uri, converted + uri.slice(fileOf(uri).length)];
   });
 
-/** Adds what replaced a log in an export or a syslog: the programs of its host, or the log under its new name. */
+/** Adds what replaced a log in an export or a syslog: the programs of its host, the log under its new name, or the whole file. */
 export const withSplitLogs = (stored: readonly string[], present: readonly string[]): string[] =>
   stored.flatMap((uri) => {
     if (present.includes(uri) || !uri.includes('#')) return uri;
+    if (present.includes(fileOf(uri))) return fileOf(uri);
     const programs = present.filter((other) => ['%2F', '%20'].some((gap) => other.startsWith(uri + gap)));
     return [uri, ...(programs.length > 0 ? programs : renamedLog(uri, present))];
   });
@@ -114,12 +150,15 @@ function renamedLog(stored: string, present: readonly string[]): string[] {
   return best ? [best.uri] : [];
 }
 
-/** Replaces the name of a kubelet's folder, after which its logs used to be named, by that of its pod. */
-export const withPodNames = (stored: readonly string[] = [], isKnown: (name: string) => boolean): string[] =>
-  stored.map((name) => {
-    const pod = podOfFolder(name);
-    return pod === undefined || isKnown(name) ? name : pod;
-  });
+/**
+ * Replaces the names that logs used to have: a kubelet's folder by its pod, and a list of labels, such as
+ * `info zk-2`, by the host among them.
+ */
+export const withCurrentNames = (
+  stored: readonly string[] = [],
+  isKnown: (name: string) => boolean,
+): string[] =>
+  stored.map((name) => (isKnown(name) ? name : (podOfFolder(name) ?? name.split(' ').find(isKnown) ?? name)));
 
 /** Whether some URIs may name any record of a log. */
 export const mayNameLog = (uris: readonly string[], uri: string): boolean =>

@@ -22,7 +22,7 @@ interface Candidate {
 
 interface Match {
   readonly original: NonNullable<NotedLine['original']>;
-  /** In words. */
+  /** In words. On the linked line they count as one, because a short quote may fit others better. */
   readonly differences: number;
   /** In lines, from the linked one. */
   readonly distance: number;
@@ -96,7 +96,8 @@ function identifies(
 ): boolean {
   if (agreement !== 'message') return agreement === 'whole' || (agreement === 'part' && isLinked);
   // Only a collector's prefix differs between releases, and it names the host.
-  return isLinked && log.dialect.unwrap !== undefined && quote.includes(log.stated?.host ?? '');
+  const isWrapped = log.dialect.unwrap !== undefined || log.stated !== undefined;
+  return isLinked && isWrapped && quote.includes(log.stated?.host ?? '');
 }
 
 /** Finds the line of one log that fits best. `isLinked` means that the log is in the folder of the link. */
@@ -113,7 +114,7 @@ async function findIn(dated: DatedLog, entry: FoundEntry, isLinked: boolean): Pr
     if (text !== quote && !identifies(agreement, quote, log, isLinked)) return undefined;
     return {
       original: { uri: log.uri, line, instant: instantOf(record, dated) },
-      differences: countDifferences(quote, text),
+      differences: Math.min(countDifferences(quote, text), line === entry.line ? 1 : Infinity),
       distance: Math.abs(line - entry.line),
     };
   };

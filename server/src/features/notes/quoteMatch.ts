@@ -9,6 +9,9 @@ const OWN_TIMES = 2;
 const WORD = /[\p{L}\p{N}]+/gu;
 /** What a user wrote after a line, such as `<-- here`. */
 const REMARK = /\s(?:<[-=]|←|#\s|\/\/\s).*/;
+/** What we put before the line of an export, and a syslog before its message. */
+const EXPORT_PREFIX = /^\S{1,500} \| (?:\S{1,40}Z )?/;
+const PROGRAM = /^(?:\S{1,250} )?\S{1,250}: /;
 /** The rest of a longer line is not compared. */
 const MAX_LENGTH = 4_000;
 
@@ -29,7 +32,8 @@ export function compareQuote(quote: string, line: string, message: string): Agre
   const quoted = wordsOf(quote);
   if (hasInOrder(quoted, wordsOf(line))) return 'whole';
   if (hasInOrder(wordsOf(line), wordsOf(quote.replace(REMARK, '')), true)) return 'part';
-  return hasInOrder(quoted, wordsOf(message)) ? 'message' : undefined;
+  const messages = [message.replace(PROGRAM, ''), line.replace(EXPORT_PREFIX, '')];
+  return messages.some((text) => hasInOrder(quoted, wordsOf(text))) ? 'message' : undefined;
 }
 
 /** Counts the words that only one of two texts has. */
