@@ -6,6 +6,8 @@ import type { Stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
 import { blockAfter, blocksWhere, sortByDistance } from '../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
+import { bufferSizeOfBlocks } from '../reading/records/block.ts';
+import { bytesAt } from '../reading/source/byteSource.ts';
 import { Yielder } from '../reading/yielder.ts';
 
 /** A pause of a JVM, by the timestamps of its log. */
@@ -118,12 +120,14 @@ async function decodeIfLong(
   timeIndex: TimeIndex,
   index: number,
 ): Promise<BlockPauses | undefined> {
-  const block = await blockAt(log, index);
-  return hasLongDuration(block) ? decodePauses(block, timeIndex, index) : undefined;
+  // Reading it as a block would date every line.
+  const offset = timeIndex.offsets[index] ?? 0;
+  const bytes = await log.read((source) =>
+    bytesAt(source, Math.min(offset, source.size), bufferSizeOfBlocks(timeIndex, index)),
+  );
+  if (!LONG_DURATION.test(bytes.toString('latin1'))) return undefined;
+  return decodePauses(await blockAt(log, index), timeIndex, index);
 }
-
-const hasLongDuration = ({ block: { bytes } }: CachedBlock): boolean =>
-  LONG_DURATION.test(Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('latin1'));
 
 /** The distinct pauses of some blocks that overlap a span, in time order. */
 function pausesBetween(blocks: readonly BlockPauses[], from: number, to: number): LoggedPause[] {
