@@ -21,7 +21,10 @@ const MAX_REASONS = 3;
 /** Names every file that makes an answer incomplete. Call it last, because some show that only when they are read. */
 export function incompleteFileNotes(files: ReadFiles): string[] {
   const { unreadable, nonLogFiles, nameOf } = files;
-  const unread = [...unreadable, ...nonLogFiles.filter(({ isOverLimit }) => isOverLimit)];
+  const unread = [
+    ...unreadable.filter(({ isGone }) => !isGone),
+    ...nonLogFiles.filter(({ isOverLimit }) => isOverLimit),
+  ];
   const namesOf = (some: readonly Unusable[]): string => shortList(some.map(({ uri }) => nameOf(uri)));
   const byReason = [...listsBy(unread, ({ reason }) => reason)];
   const others = byReason.slice(MAX_REASONS).flatMap(([, same]) => same);
