@@ -36,6 +36,7 @@ describe('the lines that name a session', () => {
         'app/backup.log:0',
         'app/backup.log:1',
         'app/backup.log:2',
+        'notes.md:2',
         'ticket.txt:0',
         'zk-4/zookeeper.log:0',
         'zk-4/zookeeper.log:1',

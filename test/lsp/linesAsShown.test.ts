@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import type { Location } from 'vscode-languageserver/node';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { gcLog, tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -54,6 +55,25 @@ describe('Correlate in a log that the editor shows differently', () => {
       await client.close(uri);
       await client.open(uri, first + before + name + after.replace('7', '8'));
       await assert.rejects(correlate(uri, 1), /has changed on disk/);
+    });
+  });
+
+  it('gives a reference the columns of such a line', async () => {
+    const folder = new LogFolder();
+    const id = '0x2001776d0d90000';
+    const [before = '', after = ''] = zookeeperLine('10:32:31,666', `/NAME belongs to ${id}`).split('NAME');
+    const bytes = Buffer.of(0xc5, 0xe4, 0xd6, 0xc3);
+    const uri = folder.write(
+      'a/zookeeper.log',
+      Buffer.concat([Buffer.from(before), bytes, Buffer.from(after)]),
+    );
+    const shown = before + new TextDecoder('gbk').decode(bytes) + after;
+    await withEditor(folder, async (_, client) => {
+      await client.open(uri, shown);
+      const position = { line: 0, character: shown.indexOf(id) };
+      const params = { textDocument: { uri }, position, context: { includeDeclaration: true } };
+      const [found] = await client.connection.sendRequest<Location[]>('textDocument/references', params);
+      assert.deepEqual(found?.range.start, position);
     });
   });
 

@@ -16,12 +16,13 @@ import { connectionAt, type ConnectionOfAddress } from '../features/navigation/c
 import { referencesOfConnection } from '../features/navigation/connectionReferences.ts';
 import { definition } from '../features/navigation/definition.ts';
 import { documentHighlights } from '../features/navigation/documentHighlights.ts';
+import { referencesInNotes } from '../features/navigation/notesReferences.ts';
 import {
+  alignedWithLine,
   decodedLogsToSearch,
   findReferences,
   logsToSearch,
   MAX_REFERENCES,
-  referencesInNotes,
 } from '../features/navigation/references.ts';
 import { searchTargetOf, searchTargetOfPath } from '../features/navigation/searchTarget.ts';
 import { pathAt } from '../features/navigation/znodePaths.ts';
@@ -71,10 +72,9 @@ export async function referencesAt(
       ? await referencesOfConnection(mentions, ofAddress, snapshot, { signal, onSkipped })
       : mentions;
     if (ofAddress) sendPartial?.(inLogs);
-    const inNotes = await referencesInNotes(snapshot.nonLogFiles, target, signal, (uri) => {
-      // Another program's log is not notes.
-      if (!snapshot.otherLogs.some((log) => log.uri === uri)) onSkipped(uri);
-    });
+    const openText = (uri: string): string | undefined => editor.documents.all.get(uri)?.getText();
+    const noted = await referencesInNotes(snapshot, target, inLogs, { signal, onSkipped, openText });
+    const inNotes = noted.map(({ location }) => location);
     sendPartial?.(inNotes);
     const inDecoded: Location[] = [];
     for (const log of decodedLogsToSearch(snapshot.logs, target)) {
@@ -98,7 +98,16 @@ export async function referencesAt(
         ),
       });
     // Results that were sent as partial results are not repeated.
-    return sendPartial ? [] : [...inLogs, ...inNotes, ...inDecoded];
+    if (sendPartial) return [];
+    const aligned = inLogs.map((location) => {
+      const { line } = location.range.start;
+      return alignedWithLine(
+        location,
+        editor.documents.lines(location.uri)?.lines(line, line + 1)[0],
+        target,
+      );
+    });
+    return [...aligned, ...inNotes, ...inDecoded];
   } finally {
     progressBar.done();
   }

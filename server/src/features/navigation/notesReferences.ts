@@ -1,4 +1,5 @@
 import type { Location } from 'vscode-languageserver-types';
+import { hasLogName } from '../../files/excerpts/notesLog.ts';
 import { isLog } from '../../files/logFile.ts';
 import { type Note, notesAmong, readNotes } from '../../files/notes.ts';
 import { fileOf } from '../../files/partAt.ts';
@@ -30,9 +31,12 @@ export async function referencesInNotes(
   if (!findInNotes) return [];
   const { signal, onSkipped } = search;
   const otherLogs = new Set(snapshot.otherLogs.map(({ uri }) => uri));
+  const texts = snapshot.nonLogFiles.filter(
+    ({ uri }) => !(otherLogs.has(uri) && hasLogName(uri.slice(uri.lastIndexOf('/')))),
+  );
   const notes = [
     ...(findBareNumbers ? await readMarkdown(snapshot, search) : []),
-    ...(await notesAmong(snapshot.nonLogFiles, signal, (uri) => {
+    ...(await notesAmong(texts, signal, (uri) => {
       // Another program's log is not notes.
       if (!otherLogs.has(uri)) onSkipped?.(uri);
     })),
