@@ -131,6 +131,13 @@ describe('the description of a pod or a container', () => {
       { ...RUNS, numRuns: 40 },
     ));
 
+  it('gives a prompt its state, also if fields were removed', async () => {
+    const text = JSON.stringify([
+      { Name: '/zk-1', State: { OOMKilled: true }, Config: { Env: ['A=tulip'] } },
+    ]);
+    assert.match(await promptOf([text]), /^(?![^]*tulip)[^]*container\/zk-1 "OOMKilled":true/);
+  });
+
   it('has its state in a prompt that not all lines fit', async () => {
     const text = described({ name: 'A', variable: 'one', annotation: 'two', argument: 'three' });
     assert.match(await promptOf(`${text}\n${LOGS['zk-3/zookeeper.log']}`.split('\n')), /OOMKilled[^]*ruok/);

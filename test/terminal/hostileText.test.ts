@@ -197,6 +197,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.recordText,
     ourRequests.noteEntry,
     ourRequests.notesFormat,
+    ourRequests.appendToNotes,
     bundleRequests.close,
     bundleRequests.isCollected,
     bundleRequests.stat,

@@ -1,8 +1,7 @@
 // Appends to the user's notes in their own encoding, and keeps every byte that they had.
-import { appendFile } from 'node:fs/promises';
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type NotesFormat, type NotesParams, requests } from '#protocol';
+import { type NotesAddition, type NotesFormat, requests } from '#protocol';
 import type { Services } from '../services.ts';
 
 /** A line beyond the end of any document. VS Code moves it to the end. */
@@ -16,10 +15,11 @@ export const nameOf = (file: vscode.Uri): string => vscode.workspace.asRelativeP
  * unsaved changes. Rejects with a message for the user.
  */
 export async function appendToNotes({ server }: Services, file: vscode.Uri, text: string): Promise<void> {
-  const params: NotesParams = { notesUri: file.toString() };
-  const format = await (await server.client()).sendRequest<NotesFormat>(requests.notesFormat, params);
+  const client = await server.client();
+  const notesUri = file.toString();
+  const format = await client.sendRequest<NotesFormat>(requests.notesFormat, { notesUri });
   if (format.isReadOnly) throw cannotWrite(file);
-  const document = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file.toString());
+  const document = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === notesUri);
   if (document && (document.isDirty || (await savesSameBytes(document))))
     return appendInEditor(document, text);
   if (format.encoding === undefined)
@@ -34,7 +34,11 @@ export async function appendToNotes({ server }: Services, file: vscode.Uri, text
     format.encoding.replaceAll(/[-_]/g, ''),
     file,
   );
-  await appendFile(file.fsPath, withoutByteOrderMark(bytes)).catch(() => Promise.reject(cannotWrite(file)));
+  const addition: NotesAddition = {
+    notesUri,
+    base64: Buffer.from(withoutByteOrderMark(bytes)).toString('base64'),
+  };
+  await client.sendRequest(requests.appendToNotes, addition).catch(() => Promise.reject(cannotWrite(file)));
 }
 
 const cannotWrite = (file: vscode.Uri): Error =>

@@ -1,6 +1,7 @@
-import { access, constants, readFile, stat } from 'node:fs/promises';
+import { access, appendFile, constants, readFile, stat } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { t } from '#translate';
 import { cached } from '../log/cached.ts';
 import { plainText } from '../log/copiedText.ts';
 import { parseBundleUri } from '../protocol/documentUris.ts';
@@ -8,6 +9,7 @@ import type { NotesFormat } from '../protocol/notes.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { decodeText, encodingOf, readText, readTextHead } from '../reading/text/decodeText.ts';
 import type { Bundles } from './archives/bundles.ts';
+import { isNote } from './discover.ts';
 import type { Unusable } from './logFile.ts';
 
 /** A text file next to the logs, with notes that someone wrote or lines that they pasted. */
@@ -84,4 +86,10 @@ export async function formatOfNotes(uri: string): Promise<NotesFormat> {
     // Root may write to any file, also to one that its owner has protected.
     isReadOnly: stats !== undefined && (isDenied || (stats.mode & WRITE_PERMISSIONS) === 0),
   };
+}
+
+/** Appends to notes, or creates them. Rejects with an I/O error, and for any other file: logs are never written. */
+export async function appendToNotes(uri: string, bytes: Uint8Array): Promise<void> {
+  if (!isNote(uri)) throw new Error(t('Notes must be a Markdown file.'));
+  await appendFile(fileURLToPath(uri), bytes);
 }

@@ -4,7 +4,7 @@ import { bytesAt, textSource } from '../reading/source/byteSource.ts';
 import { decodeText } from '../reading/text/decodeText.ts';
 import { findDescriptions, marginOf } from '../zookeeper/descriptions.ts';
 import { statesIn } from '../zookeeper/docker/descriptions.ts';
-import { type ContainerStatement, describesContainers } from '../zookeeper/docker/statements.ts';
+import type { ContainerStatement } from '../zookeeper/docker/statements.ts';
 import {
   type DescribedPod,
   endEvents,
@@ -50,7 +50,7 @@ const asAttachment = (text: string): Attachment => ({
   uri: '',
   name: '',
   path: undefined,
-  kind: describesContainers(text) ? 'docker' : 'kubernetes',
+  kind: text.includes('"OOMKilled":') ? 'docker' : 'kubernetes',
   margin: '',
   read: (use) => use(textSource(text)),
 });

@@ -7,7 +7,7 @@ import { isInRawSamples } from '../features/merge/rawSamples.ts';
 import { newEntries } from '../features/notes/newEntries.ts';
 import { notedLines } from '../features/notes/notedLines.ts';
 import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';
-import { formatOfNotes } from '../files/notes.ts';
+import { appendToNotes, formatOfNotes } from '../files/notes.ts';
 import {
   type LineLocation,
   type LogLineAnswer,
@@ -16,6 +16,7 @@ import {
   type NewRows,
   type NewRowsParams,
   type NoteEntryParams,
+  type NotesAddition,
   type NotesAnswer,
   type NotesFormat,
   type NotesParams,
@@ -98,6 +99,9 @@ export async function listNotes(
 
 export const readNotesFormat = (_: Context, { notesUri = '' }: NotesParams): Promise<NotesFormat> =>
   formatOfNotes(notesUri);
+
+export const appendNote = (_: Context, { notesUri, base64 }: NotesAddition): Promise<void> =>
+  appendToNotes(notesUri, Buffer.from(base64, 'base64'));
 
 export async function writeNote(
   { editor }: Context,

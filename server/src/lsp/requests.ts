@@ -66,6 +66,7 @@ import {
 } from './logRequests.ts';
 import { definitionAt, highlightsAt, referencesAt } from './mentions.ts';
 import {
+  appendNote,
   describeLine,
   listNewRows,
   listNotes,
@@ -183,6 +184,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.notes]: charged(listNotes),
   [customRequests.noteEntry]: renewing(writeNote),
   [customRequests.notesFormat]: request(readNotesFormat),
+  [customRequests.appendToNotes]: request(appendNote),
   [customRequests.timeline]: charged(readTimeline),
   [customRequests.charts]: charged(readCharts),
   [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>

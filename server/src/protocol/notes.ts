@@ -19,6 +19,13 @@ export interface NoteEntryParams {
   comment: string;
 }
 
+/** Asks to append to the notes on disk. */
+export interface NotesAddition {
+  notesUri: string;
+  /** The bytes, in the encoding of the notes. */
+  base64: string;
+}
+
 /** How a notes file is stored. */
 export interface NotesFormat {
   /** As `TextDecoder` names it. Absent if it is unknown. */

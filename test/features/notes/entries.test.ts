@@ -5,6 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { entriesIn } from '../../../server/src/features/notes/entries.ts';
 import { newEntries } from '../../../server/src/features/notes/newEntries.ts';
 import { notedLines } from '../../../server/src/features/notes/notedLines.ts';
+import { appendToNotes } from '../../../server/src/files/notes.ts';
 import { snapshotIn } from '../merge/support.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { tarball } from '../../support/tarball.ts';
@@ -142,4 +143,10 @@ describe('a new entry', () => {
   it('is refused if the notes are too large to be read back', async () => {
     await assert.rejects(added('x'.repeat(5 << 20)), /too large/);
   });
+});
+
+it('nothing is appended to a log', async () => {
+  const folder = new LogFolder({ 'zookeeper.log': LOG });
+  await assert.rejects(appendToNotes(folder.uri('zookeeper.log'), Buffer.from('A note')), /Markdown/);
+  assert.equal(readFileSync(folder.at('zookeeper.log'), 'utf8'), LOG);
 });
