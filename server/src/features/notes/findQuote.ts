@@ -12,7 +12,14 @@ import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { instantOf } from '../logs/logLine.ts';
 import type { FoundEntry } from './entries.ts';
-import { type Agreement, compareQuote, countDifferences, hasTime, timesIn } from './quoteMatch.ts';
+import {
+  type Agreement,
+  compareQuote,
+  countDifferences,
+  hasTime,
+  timesIn,
+  withoutRemark,
+} from './quoteMatch.ts';
 
 /** A line that has the time of a quote. */
 interface Candidate {
@@ -66,11 +73,15 @@ const bestOf = (matches: readonly (Match | undefined)[]): Match | undefined =>
     .filter((match) => match !== undefined)
     .sort((a, b) => a.differences - b.differences || a.distance - b.distance)[0];
 
-/** Leaves out excerpts, and the tcpmon data that cannot hold the quoted line. */
+/** Leaves out the excerpts in other files than the linked one, and the tcpmon data that cannot hold the quoted line. */
 function logsThatMayQuote(entry: FoundEntry, logs: readonly DatedLog[]): readonly DatedLog[] {
-  const originals = logs.filter(({ log }) => !log.quoted);
+  const linkedName = `/${entry.target.split('/').at(-1)}`;
+  const originals = logs.filter(({ log }) => !log.quoted || fileOf(log.uri).endsWith(linkedName));
+  const isLinkedData = ({ log }: DatedLog): boolean =>
+    log.decoded?.samples !== undefined &&
+    (log.dataFiles ?? []).concat(log).some(({ uri }) => uri.endsWith(linkedName));
   const raw = originals.find(({ log }) => log.decoded?.samples);
-  if (!raw || !Number.isFinite(stampOf(firstLineOf(entry), raw.log)))
+  if (raw && !Number.isFinite(stampOfQuote(entry, raw.log)) && !originals.some(isLinkedData))
     return originals.filter(({ log }) => !log.decoded?.samples);
   // A link to a backup as a whole counts the lines of all its data files.
   const number = dataFileNumber(entry.target);
@@ -82,7 +93,14 @@ function logsThatMayQuote(entry: FoundEntry, logs: readonly DatedLog[]): readonl
 
 const firstLineOf = ({ quote: [first = ''] }: FoundEntry): string => quotable(first);
 
-function stampOf(text: string, { dialect }: LogFile, line?: number): number {
+/** Reads the timestamp of a quote. That of tcpmon ends its line, so a remark may hide it. */
+function stampOfQuote(entry: FoundEntry, log: LogFile): number {
+  const quote = firstLineOf(entry);
+  const stamp = stampOf(quote, log, entry.line);
+  return Number.isFinite(stamp) ? stamp : stampOf(withoutRemark(quote), log, entry.line);
+}
+
+function stampOf(text: string, { dialect }: LogFile, line: number): number {
   const bytes = Buffer.from(text);
   return dialect.headerFinder(line).stampAt(bytes, 0, bytes.length);
 }
@@ -169,7 +187,7 @@ const MAX_BLOCKS = 64;
 
 /** Lists the lines with the quote's timestamp, if the log's layout can read that. */
 async function linesAtStamp(log: LogFile, entry: FoundEntry): Promise<Candidate[]> {
-  const stamp = stampOf(firstLineOf(entry), log, entry.line);
+  const stamp = stampOfQuote(entry, log);
   if (!Number.isFinite(stamp)) return [];
   const timeIndex = await log.timeIndex();
   const found: Candidate[] = [];

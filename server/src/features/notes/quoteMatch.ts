@@ -25,13 +25,15 @@ export const timesIn = (text: string): string[] =>
 export const hasTime = (line: string, times: readonly string[]): boolean =>
   timesIn(line).some((own) => times.some((time) => own.startsWith(time) || time.startsWith(own)));
 
+export const withoutRemark = (quote: string): string => quote.replace(REMARK, '').trimEnd();
+
 const wordsOf = (text: string): string[] => text.slice(0, MAX_LENGTH).match(WORD) ?? [];
 
 /** Compares words, so that dashes, quotation marks and spaces do not count. Undefined if the texts differ. */
 export function compareQuote(quote: string, line: string, message: string): Agreement | undefined {
   const quoted = wordsOf(quote);
   if (hasInOrder(quoted, wordsOf(line))) return 'whole';
-  if (hasInOrder(wordsOf(line), wordsOf(quote.replace(REMARK, '')), true)) return 'part';
+  if (hasInOrder(wordsOf(line), wordsOf(withoutRemark(quote)), true)) return 'part';
   const messages = [message.replace(PROGRAM, ''), line.replace(EXPORT_PREFIX, '')];
   return messages.some((text) => hasInOrder(quoted, wordsOf(text))) ? 'message' : undefined;
 }
