@@ -116,13 +116,49 @@ async function checkSampleHovers(workbench) {
   await hoverWithoutScrolling(workbench, timeout.line + 1, 'SocketTimeoutException', /Meaning/);
   await hoverWithoutScrolling(workbench, timeout.line, 'causing', /Exception/);
 
-  await show('zk-9-node-143/zookeeper.log', 572, 'ZooKeeper Log');
-  const connection = await hoverWithoutScrolling(workbench, 572, '10.20.0.141:42652', /Retransmitted/);
-  assert.match(connection, /^.* · 10 TCP retransmissions/);
-  assert.match(connection, /5 segments \(2 → 7\)/);
+  await followConnection(workbench, show);
+}
+
+/** Goes from the leader's GOODBYE to the retransmissions and the FIN, and from there back to the servers' logs. */
+async function followConnection(workbench, show) {
+  const { page } = workbench;
+  const hoverOnGoodbye = async () => {
+    await show('zk-9-node-143/zookeeper.log', 572, 'ZooKeeper Log');
+    return hoverWithoutScrolling(workbench, 572, '10.20.0.141:42652', /Retransmitted/);
+  };
+  const clickLink = (text) => page.locator('.monaco-hover:visible').getByText(text).first().click();
+  const waitForLine = (expected) =>
+    eventually(workbench.cursorPosition, ({ line }) => line === expected, `line ${expected}`);
+
+  const connection = await hoverOnGoodbye();
+  assert.match(connection, /^Server 8's connection to the leader · .* to 14:42:17/);
+  assert.match(connection, /Retransmitted\s+at 14:42:08, then after 1 s, 1 s, 2 s, 5 s/);
+  assert.doesNotMatch(connection, /…/);
   await workbench.screenshot('hover-connection');
-  await page.getByText('Copy Wireshark filter').click();
+  await clickLink('Copy Wireshark filter');
   await page.getByText('Wireshark filter copied').waitFor();
+
+  await hoverOnGoodbye();
+  await clickLink('References');
+  await page.locator('.reference-zone-widget').getByText('tcpmon-export.txt').first().waitFor();
+  await workbench.screenshot('connection-references');
+  await workbench.press('Escape');
+
+  await hoverOnGoodbye();
+  await clickLink('server 9: FIN_WAIT1');
+  await waitForLine(12_611);
+  await workbench.waitForLanguageMode('tcpmon Export');
+  await workbench.press('Control+Alt+K');
+  await eventually(
+    workbench.pickItems,
+    (items) =>
+      items.some(
+        ({ separator, description }) =>
+          separator === 'other end' && /Exception when following/.test(description),
+      ),
+    "the follower's exception as the other end",
+  );
+  await workbench.screenshot('connection-from-tcpmon');
 }
 
 async function checkWorstCaseHovers(workbench) {

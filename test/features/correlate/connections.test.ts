@@ -162,10 +162,13 @@ function threeLosses(gapMs: number, acceptMs: number, aheadS: number): Files {
     new Date(Date.parse('2026-03-02T10:01:00Z') + ms).toISOString().slice(11, 23);
   const losses = [0, 1, 2].map((index) => ({ at: index * gapMs, port: 4000 + index }));
   return ensemble({
-    1: losses.flatMap(({ at }) => [
-      losesLeader(time(at + 1000 * aheadS), 'SocketException: Connection reset'),
-      follows(time(at + 2 + 1000 * aheadS)),
-    ]),
+    1: [
+      ...['10:00:57', '10:00:58', '10:00:59'].map(runs),
+      ...losses.flatMap(({ at }) => [
+        losesLeader(time(at + 1000 * aheadS), 'SocketException: Connection reset'),
+        follows(time(at + 2 + 1000 * aheadS)),
+      ]),
+    ],
     3: [
       ...JOINS,
       ...losses.flatMap(({ at, port }) => [
@@ -195,4 +198,5 @@ table('three losses of one link stay three', otherEndsOfThree, [
     threeLosses(3_000, 50, 40),
     '10:01:40,000 10:01:43,000 10:01:46,000',
   ],
+  ['after that clock was set back', threeLosses(3_000, 50, -40), '10:00:20,000 10:00:23,000 10:00:26,000'],
 ]);

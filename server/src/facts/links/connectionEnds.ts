@@ -142,11 +142,13 @@ interface Starts {
 
 async function startsOf(server: Server, { ensemble }: Cluster): Promise<Starts> {
   const roles = ensemble.memberOf(server.logs[0]?.log.uri ?? '')?.periods ?? [];
+  const asLearner = roles.filter(({ role }) => role === 'following' || role === 'observing');
   return {
     myid: server.myid,
     logStart: roles[0]?.from ?? Infinity,
     accepted: listsBy(await messagesOf(server, ['learner-connected']), ({ fields }) => fields['address']),
-    periods: roles.filter(({ role }) => role === 'following' || role === 'observing'),
+    // After a clock was set back, all periods have the time of the step, which identifies none of them.
+    periods: asLearner.filter(({ from }, index) => from !== asLearner[index - 1]?.from),
     lost: new Set(),
   };
 }

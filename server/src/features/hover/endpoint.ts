@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { hasSockets } from '../../correlation/connections/followConnection.ts';
 import type { QuorumConnection } from '../../facts/links/connections.ts';
-import { correctedStepMs } from '../../log/clock.ts';
+import { type Clock, correctedStepMs } from '../../log/clock.ts';
 import { parseEndpoint } from '../../log/endpoint.ts';
 import { type Instant, instant, type Stamp } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
@@ -32,7 +32,9 @@ export function explainEndpoint(
   const isDated = dialect.timeBase === 'utc' || dialect.timeBase === 'local';
   if (!otherLogs?.connection || stamp === undefined || !isDated) return renderCard(token.explanation, popup);
   const { connection: details } = otherLogs;
-  const display = displayOf(context, otherLogs, clock.toInstant(stamp));
+  // The lines of tcpmon and captures have no local time.
+  const zone = (hasSockets(dialect) ? details.zone : undefined) ?? clock.zone.name;
+  const display = displayOf(clock, zone, otherLogs, clock.toInstant(stamp));
   const connections = waysOf(details);
   const { rows, linkedRows, notes } = connectionRows(connections, details, display);
   const loopbackNotes = LOOPBACK.test(token.endpoint.host)
@@ -48,10 +50,7 @@ export function explainEndpoint(
     ...(references ? [`[${t('References')}](${references})`] : []),
     ...filterTexts(packets, context),
   ];
-  // The lines of tcpmon and captures have no local time to compare with.
-  const zoneRemarks = hasSockets(dialect)
-    ? [t('times in {0}', offsetLabel(details.at, clock.zone.name))]
-    : [];
+  const zoneRemarks = hasSockets(dialect) ? [t('times in {0}', offsetLabel(details.at, zone))] : [];
   const content: Card = {
     ...about,
     links: [...(about.links ?? []), ...zoneRemarks],
@@ -96,9 +95,14 @@ function aboutAddress(
 }
 
 /** Shows times on the clock of the hovered log, and a date only for another day than that of its line. */
-function displayOf({ clock }: HoverContext, { nameOf, filterLink }: OtherLogsInfo, lineAt: Instant): Display {
+function displayOf(
+  clock: Clock,
+  zone: string,
+  { nameOf, filterLink }: OtherLogsInfo,
+  lineAt: Instant,
+): Display {
   const written = (at: number): string[] =>
-    formatMoment(instant(at + clock.offsetMs + correctedStepMs(clock, at)), clock.zone.name).split(' ');
+    formatMoment(instant(at + clock.offsetMs + correctedStepMs(clock, at)), zone).split(' ');
   const [lineDay] = written(lineAt);
   return {
     nameOf,

@@ -4,6 +4,7 @@ import {
   connectionsAround,
 } from '../../correlation/connections/connectionsAround.ts';
 import { type CapturedSender, readSenders } from '../../correlation/connections/socketEvents.ts';
+import { zoneOfAnswers } from '../../facts/clocks/answerZone.ts';
 import type { QuorumConnection } from '../../facts/links/connections.ts';
 import { lostLinkIn } from '../../facts/links/traffic/lostLink.ts';
 import { type Direction, trafficOn } from '../../facts/links/traffic/traffic.ts';
@@ -29,6 +30,8 @@ export interface ConnectionDetails extends ConnectionsAround {
   readonly directions: readonly Direction[];
   /** Until when retransmissions are listed. Those after a loss only follow from it. */
   readonly until: number;
+  /** The time zone of answers, in which the editor also shows tcpmon data and captures. */
+  readonly zone: string | undefined;
   /** Names the logs that were skipped, or is ''. */
   readonly skippedNote: string;
 }
@@ -60,6 +63,7 @@ export async function queryConnection(
     quorum: connection,
     directions: traffic?.directions ?? [],
     until: (isAtLoss ? connection?.loss?.to : undefined) ?? query.window.to,
+    zone: zoneOfAnswers(cluster?.ensemble ?? (await snapshot.ensemble()))?.name,
     skippedNote: snapshot.skippedNote,
   };
 }
