@@ -4,6 +4,7 @@ import path from 'node:path';
 import zlib from 'node:zlib';
 import { pack } from 'tar-stream';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
+import { enlargeArchives } from '../support/largeCollection.mjs';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { withCaseLogs } from './caseLogs.mjs';
 import { assertEventually, eventually } from './eventually.mjs';
@@ -91,6 +92,7 @@ export default async (open) => {
 
 /** The archives of `collect` are named after their hosts, and have no `.log-lens` beside them. */
 async function checkForwardedArchives(open, folder) {
+  enlargeArchives(folder);
   const workbench = await open({ folder });
   const { page } = workbench;
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -99,6 +101,7 @@ async function checkForwardedArchives(open, folder) {
     assert.deepEqual(await page.locator('.tab .label-name').allInnerTexts(), ['zookeeper.log']),
   );
   await workbench.waitForLanguageMode('ZooKeeper Log');
+  await checkFirstJump(workbench);
   await eventually(workbench.incidentCounts, (text) => text.includes('1 incident'), 'the incident');
   await workbench.goToLine(224);
   await assertEventually(async () => {
@@ -135,6 +138,26 @@ async function checkForwardedArchives(open, folder) {
   );
   await eventually(() => workbench.isReadable('retransmission', 0), Boolean, 'a retransmission in view');
   await workbench.screenshot('capture-in-local-time');
+}
+
+/** The pick may open before the traffic has been read. Its cause then moves no row, and Enter finds the other end. */
+async function checkFirstJump(workbench) {
+  await workbench.goToLine(224);
+  await workbench.press('Control+Alt+k');
+  const places = new Set();
+  const rows = async () => {
+    const items = await workbench.pickItems();
+    places.add(items.findIndex(({ separator }) => separator === 'at this moment'));
+    return items;
+  };
+  await rows();
+  await workbench.screenshot('first-answer');
+  await eventually(rows, (items) => items.some(({ label }) => label.includes('packet loss')), 'the cause');
+  assert.equal(places.size, 1, 'the servers stay in their place');
+  await workbench.screenshot('traffic-arrived');
+  await workbench.press('Enter');
+  await eventually(workbench.statusBarText, (text) => text.includes('server 5'), 'the log of server 5');
+  await workbench.runCommand('View: Close Editor');
 }
 
 async function writeFolder(folder) {

@@ -32,7 +32,7 @@ async function connect(t: TestContext, ...folders: LogFolder[]): Promise<Client>
 
 /** Returns a function that counts the different snapshots that requests have used since. */
 function watchSnapshots(t: TestContext): () => Promise<number> {
-  const { mock } = t.mock.method(Workspace.prototype, 'snapshot');
+  const { mock } = t.mock.method(Workspace.prototype, 'logsFirst');
   return async () => {
     // Only requests pass a signal. The server of an earlier test may still be opening its logs.
     const requests = mock.calls.filter(({ arguments: [, signal] }) => signal);

@@ -57,7 +57,6 @@ describe('a collection with large captures and tcpmon data', () => {
   it('answers from the logs without a cause, and then as if it had read everything at once, also after a change', async () => {
     const folder = await collection();
     const atOnce = await connect(folder);
-    await openLeader(atOnce, folder);
     const expected = await correlate(atOnce, folder, { provisional: false });
     assert.equal(expected.incident?.cause.id, 'network/packet-loss');
     atOnce.dispose();

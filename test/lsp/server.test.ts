@@ -589,7 +589,7 @@ describe('error handling', () => {
   it('a cancelled request is answered as cancelled and does no work', async (t) => {
     const folder = incident();
     // A correlation begins with a snapshot for its log.
-    const snapshot = t.mock.method(Workspace.prototype, 'snapshot');
+    const snapshot = t.mock.method(Workspace.prototype, 'logsFirst');
     const hasStarted = (): boolean =>
       snapshot.mock.calls.some((call) => call.arguments[0] === folder.uri(PIVOT));
     const client = await connectEditor({ folders: [folder] });

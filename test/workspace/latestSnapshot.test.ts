@@ -59,16 +59,16 @@ describe('quickSnapshot in a workspace with a thousand logs', () => {
     const folder = manyLogs();
     const workspace = createWorkspace(folder);
     const targetLog = await logAt(workspace, folder.uri(TARGET_LOG));
-    const scan = workspace.snapshot.bind(workspace);
+    const scan = workspace.logsFirst.bind(workspace);
     const earlier = await scan(targetLog);
     /** Makes two requests with a change between them, while the scan for the first is running. */
     const askDuringScan = async (change: () => Promise<LogFile>): Promise<[Snapshot, LogFile]> => {
       let end = (): void => undefined;
       workspace.settings = { ...workspace.settings };
-      workspace.snapshot = () => new Promise((resolve) => (end = () => resolve(earlier)));
+      workspace.logsFirst = () => new Promise((resolve) => (end = () => resolve(earlier)));
       const first = workspace.quickSnapshot(targetLog);
       await setTimeout(0);
-      workspace.snapshot = scan;
+      workspace.logsFirst = scan;
       const log = await change();
       const second = workspace.quickSnapshot(log);
       await setTimeout(0);

@@ -20,9 +20,9 @@ export const trafficReader = (
   async read(scan) {
     const bar = new ProgressBar(connection, t('Reading captures and tcpmon data'));
     const cancelled = new Promise((resolve) => bar.signal.addEventListener('abort', resolve));
-    await background.whenAnswered();
+    const reading = background.whenAnswered().then(() => analyse(scan, bar));
     // The next request meets the same error, and reports it.
-    await Promise.race([analyse(scan, bar).catch(() => undefined), cancelled]);
+    await Promise.race([reading.catch(() => undefined), cancelled]);
     bar.end();
     return bar.signal.aborted ? 'cancelled' : 'done';
   },

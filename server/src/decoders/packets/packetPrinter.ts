@@ -10,12 +10,16 @@ import { Segment } from './segment.ts';
 /** How many printed blocks are cached (3 MB). Most queries are about the same moment as the previous one. */
 const MAX_CACHED_BLOCKS = 32;
 
+/** Returns the text of a block from elsewhere, or else from `print`. */
+export type KeepBlock = (block: number, print: () => Promise<Uint8Array>) => Promise<Uint8Array>;
+
 /** Prints the blocks of one capture, and keeps the connection state for the next block. */
 export class PacketPrinter {
   readonly index: PacketIndex;
   /** The length of every line. */
   readonly lineBytes: number;
   readonly #trackingStarts: Uint32Array;
+  readonly #keep: KeepBlock;
   readonly #printed = new Map<number, Promise<Uint8Array>>();
   #lastPrint: Promise<unknown> = Promise.resolve();
   /** The state of all connections, tracked from block `first` up to but excluding block `next`. */
@@ -24,7 +28,12 @@ export class PacketPrinter {
   /** Reused for each block. */
   #bytes = new Uint8Array(0);
 
-  constructor(index: PacketIndex, { lineBytes, trackingWindowBytes }: PacketLayout) {
+  constructor(
+    index: PacketIndex,
+    { lineBytes, trackingWindowBytes }: PacketLayout,
+    keep: KeepBlock = (_, print) => print(),
+  ) {
+    this.#keep = keep;
     this.index = index;
     this.lineBytes = lineBytes;
     this.#trackingStarts = trackingStarts(index, trackingWindowBytes);
@@ -42,7 +51,7 @@ export class PacketPrinter {
 
   #enqueue(raw: ByteSource, block: number): Promise<Uint8Array> {
     // Blocks are printed sequentially, because each continues from the previous connection state.
-    const printing = this.#lastPrint.then(() => this.#printNow(raw, block));
+    const printing = this.#lastPrint.then(() => this.#keep(block, () => this.#printNow(raw, block)));
     this.#lastPrint = printing.catch(() => {
       this.#printed.delete(block);
       this.#tracked = { flows: new Flows(), first: 0, next: 0 };

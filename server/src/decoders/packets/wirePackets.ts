@@ -10,7 +10,7 @@ export interface PacketQuery {
   readonly span: Span;
   /** Whether to visit the packets with the SYN flag too. */
   readonly withHandshakes?: boolean;
-  /** Asked once for each direction of a connection. */
+  /** Asked for each direction of a connection, before its first packet is visited. */
   isWanted(from: string, to: string): boolean;
   visit(packet: WirePacket): void;
 }

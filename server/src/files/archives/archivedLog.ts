@@ -56,7 +56,7 @@ export async function openArchivedLog(
   reader: LogReader,
 ): Promise<LogFile | Unusable> {
   const path = namingPath ?? uri;
-  if (kindsOf(path, await entry.head(MAGIC_BYTES)).length > 0) {
+  if (kindsOf(path, entry.costly?.head ?? (await entry.head(MAGIC_BYTES))).length > 0) {
     const cache = namingPath === undefined ? undefined : reader.cacheOf(uri, entry.key);
     const binary = await openArchivedBinary(uri, path, entry, { store, cache });
     if (binary) return isLog(binary) ? { ...binary, path: namingPath } : binary;
@@ -186,7 +186,8 @@ async function openArchivedBinary(
       ({ problem } = unpacked);
       return use(unpacked.source);
     });
-  const head = bytesSource(await entry.head(HEAD_BYTES));
+  const { costly } = entry;
+  const head = bytesSource(costly ? new Uint8Array() : await entry.head(HEAD_BYTES));
   const source: ByteSource = {
     size: entry.size,
     read: (into, position) =>
@@ -194,7 +195,9 @@ async function openArchivedBinary(
         ? head.read(into, position)
         : withSource((unpacked) => unpacked.read(into, position)),
   };
-  const binary = await binaryLog(uri, path, source, entry.key, storage, withSource);
+  // The cache may answer in place of the bytes, so only reading them extracts the archive.
+  const read: WithSource = costly ? (use) => use(source) : withSource;
+  const binary = await binaryLog(uri, path, source, entry.key, { ...storage, costly }, read);
   if (!binary || !isLog(binary) || binary.decoded?.firstStamp === undefined) return binary;
   const { firstStamp } = binary.decoded;
   return {

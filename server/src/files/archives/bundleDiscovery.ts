@@ -13,9 +13,10 @@ import { chooseFiles, likeliest, MAX_FILES } from '../chooseFiles.ts';
 import { isNote, mayBeLog } from '../discover.ts';
 import { pathOfUri } from '../fileUris.ts';
 import { readingProblem, type Unusable } from '../logFile.ts';
+import type { ArchiveListing } from './archiveListing.ts';
 import { type Bundles, nestedText } from './bundles.ts';
 import { ExtractionProgress } from './extractionProgress.ts';
-import { type ArchiveListing, CannotList } from './listArchive.ts';
+import { CannotList } from './listArchive.ts';
 
 /** The logs found in archives. */
 export interface LogsInArchives {
@@ -72,7 +73,10 @@ export async function findLogsInArchives(
   });
   const opened = new Set(chosen);
   signal?.throwIfAborted();
-  const archives = [...requested, ...chosen];
+  // The order decides ties in answers, so opening an archive that was found anyway must not change it.
+  const positions = new Map(others.map((uri, index) => [uri, index]));
+  const positionOf = (uri: string): number => positions.get(uri) ?? -1;
+  const archives = [...requested, ...chosen].sort((a, b) => positionOf(a) - positionOf(b));
   const progress = onProgress && (await ExtractionProgress.of(archives, bundles, onProgress));
   const search: Search = { bundles, depth, requested, listed: 0 };
   const parts = await mapConcurrently(archives, CONCURRENT_LISTINGS, (uri) =>

@@ -8,10 +8,11 @@ import { type LogFile, readingProblem, type Unusable } from '../logFile.ts';
 import { LogReader } from '../logReader.ts';
 import { runOnce } from '../runOnce.ts';
 import { openArchivedLog } from './archivedLog.ts';
+import type { ArchiveListing } from './archiveListing.ts';
 import { BUNDLE_MARK } from './bundleName.ts';
 import { isCollectedArchive } from './collectedArchive.ts';
 import { fileContent, type Content } from './content.ts';
-import { needsFullDecompression, type ArchiveListing, listArchive, CannotList } from './listArchive.ts';
+import { needsFullDecompression, listArchive, CannotList } from './listArchive.ts';
 import { UnpackedStore } from './unpackedStore.ts';
 
 /** The contents of an archive or compressed file. */
@@ -33,6 +34,8 @@ interface Cache {
   readonly costs: Map<string, Promise<number>>;
   /** Whether each archive is one of `log-lens collect`. */
   readonly collected: Map<string, Promise<boolean>>;
+  /** Its cache folder keeps the listings of collected archives. */
+  reader?: LogReader;
 }
 
 /** Lists archives and opens the logs in them. Listings are cached until a file changes. */
@@ -52,6 +55,14 @@ export class Bundles {
     this.#limits = limits;
     this.#cache = cache;
     this.#contentOf = contentOf;
+  }
+
+  /**
+   * Keeps the listings of collected archives in a reader's cache, with what is read of their bulky files. Any read
+   * may then be the one that extracts an archive, which suits a command but not an editor.
+   */
+  useCacheOf(reader: LogReader): void {
+    this.#cache.reader = reader;
   }
 
   /** Returns a view for one request, which checks each archive on disk only once. */
@@ -166,12 +177,15 @@ export class Bundles {
   }
 
   #listingOf(content: Content, name: string, control?: TaskControl): Promise<ArchiveListing> {
-    const { listings } = this.#cache;
+    const { listings, reader } = this.#cache;
+    const entries = reader?.cacheOf(content.key.replace(/\n.*/, ''), content.key);
     const cached = listings.get(content.key);
     listings.delete(content.key);
     const list =
       cached ??
-      runOnce((listingControl) => listArchive(content, name, this.store, listingControl, this.#limits));
+      runOnce((listingControl) =>
+        listArchive(content, name, this.store, listingControl, this.#limits, entries),
+      );
     listings.set(content.key, list);
     for (const oldest of listings.keys()) {
       if (listings.size <= MAX_LISTINGS) break;

@@ -35,6 +35,16 @@ export interface Content {
    * Reads up to `count` bytes from the start, and decompresses no more than that. Rejects like `withSource`.
    */
   head(count: number): Promise<Uint8Array>;
+  /** Present for a capture or tcpmon data file in an archive whose listing is cached. */
+  readonly costly?: CostlyContent;
+}
+
+/** What is known of a file without extracting the large archive that holds it. */
+export interface CostlyContent {
+  /** The first bytes that identify its kind. Of a capture, they end before its first packet. */
+  readonly head: Uint8Array;
+  /** Whether this process has extracted the archive. */
+  isExtracted(): boolean;
 }
 
 /** Opens a file on disk. Rejects with an I/O error. */

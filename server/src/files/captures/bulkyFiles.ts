@@ -4,7 +4,7 @@ import { isBackupName } from './dataFileUris.ts';
 
 /** tcpdump appends a number to the name of a rotated file, and may compress it. */
 const CAPTURE_NAME = /\.(?:pcap|pcapng|cap)[\d._-]*(?:\.(?:gz|bz2|xz|zst))?$/i;
-/** Decoding tcpmon's data takes about this many times as long as indexing a capture of the same size. */
+/** Decoding tcpmon's compressed data takes about this many times as long as indexing a capture of the same size. */
 const TCPMON_WEIGHT = 8;
 
 /** Less than this of captures is read in about the time of the logs, so nothing is gained by reading it later. */
@@ -18,4 +18,4 @@ export const isBulkyName = (path: string): boolean => CAPTURE_NAME.test(path) ||
 
 /** Returns the size of a capture that takes as long to read as this bulky file. */
 export const weightOf = (path: string, size: number): number =>
-  isTcpmonName(path) ? size * TCPMON_WEIGHT : size;
+  isTcpmonName(path) && /\.(?:zst|tar)$/i.test(path) ? size * TCPMON_WEIGHT : size;

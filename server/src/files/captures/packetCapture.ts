@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { detectDecoded } from '../../formats/detect.ts';
-import { stamp } from '../../log/instant.ts';
+import { type Span, stamp } from '../../log/instant.ts';
 import { blocksWithEndpoint } from '../../decoders/packets/blocksWithEndpoint.ts';
 import { blocksWithId } from '../../decoders/packets/blocksWithId.ts';
 import { hasTcp } from '../../decoders/packets/eachSegment.ts';
@@ -15,9 +15,9 @@ import { PacketPrinter } from '../../decoders/packets/packetPrinter.ts';
 import { type ProbedPart, probePackets } from '../../decoders/packets/packetProbe.ts';
 import { PacketText } from '../../decoders/packets/packetText.ts';
 import { type FirstSection, firstSection } from '../../decoders/packets/sections.ts';
-import { wirePackets } from '../../decoders/packets/wirePackets.ts';
+import { type PacketQuery, wirePackets } from '../../decoders/packets/wirePackets.ts';
 import { type WireSilence, wireSilences } from '../../decoders/packets/wireSilences.ts';
-import { subSource } from '../../reading/source/byteSource.ts';
+import { type ByteSource, subSource } from '../../reading/source/byteSource.ts';
 import type {
   BinaryFile,
   BinaryKind,
@@ -26,7 +26,9 @@ import type {
   TextPart,
   WithSource,
 } from '../binary/binaryKind.ts';
+import { rememberIn } from '../binary/remember.ts';
 import { runOnce } from '../runOnce.ts';
+import { blocksIn, keptLines, keptPackets } from './keptPackets.ts';
 
 /** A capture from tcpdump, dumpcap or Wireshark, decoded to one line per packet. */
 export const packetCapture: BinaryKind = {
@@ -41,36 +43,54 @@ export const packetCapture: BinaryKind = {
 const START_BYTES = 32 << 10;
 /** A larger capture is not searched for a TCP packet while it is opened. */
 const MAX_SEARCHED_BYTES = 64 << 20;
+/** A smaller capture is quicker to index again than to look up in the cache. */
+const MIN_CACHED_BYTES = 4 << 20;
+/** The traffic of a connection is measured this far beyond the lines that are read. */
+const HEADERS_MARGIN_MS = 30_000;
 
 async function decodedFile(
-  { source: file, read }: BinaryFile,
+  { source: file, read, cache, costly }: BinaryFile,
   first: FirstSection,
 ): Promise<DecodedFile | NothingToRead> {
   const recognition = detectDecoded(SAMPLE_LINE);
   if (!recognition) return { refusal: t('the decoded text is not in a supported format') };
-  const indexed = runOnce((control) =>
-    read(async (source) => {
-      const index = await indexPackets(source, first, control);
-      const layout = await layoutOf(source, index);
-      const printer = new PacketPrinter(index, layout);
-      return { index, printer, timeIndex: timeIndexOfPackets(index, layout.lineBytes) };
-    }),
-  );
+  const remember = rememberIn(costly !== undefined || file.size >= MIN_CACHED_BYTES ? cache : undefined);
+  const reason = t('packet capture in {0} format', first.description);
+  const indexed = runOnce(async (control) => {
+    // The notes of an index are translated, so a translated text is part of its name.
+    const { index, layout } = await remember(`index of a ${reason}`, () =>
+      read(async (source) => {
+        const whole = await indexPackets(source, first, control);
+        return { index: whole, layout: await layoutOf(source, whole) };
+      }),
+    );
+    const printer = new PacketPrinter(index, layout, costly && keptLines(remember));
+    return { index, printer, timeIndex: timeIndexOfPackets(index, layout.lineBytes) };
+  });
   const silences = new Map<string, readonly WireSilence[]>();
-  const start = await indexPackets(subSource(file, 0, START_BYTES), first);
-  const { count, min } = start;
-  if (count > 0 && file.size <= MAX_SEARCHED_BYTES && !(await hasTcp(file, start))) {
-    const isTcpLater = await read(async (source) => hasTcp(source, await indexPackets(source, first)));
-    if (!isTcpLater)
-      return {
-        refusal: t(
-          'no TCP packets found in the capture. Of tunnels, only VXLAN, Geneve and IP in IP are decoded',
-        ),
-      };
-  }
+  const { firstAt, lacksTcp } = await remember('start', () => readStart(file, first, read));
+  if (lacksTcp)
+    return {
+      refusal: t(
+        'no TCP packets found in the capture. Of tunnels, only VXLAN, Geneve and IP in IP are decoded',
+      ),
+    };
+  const packets = async (query: PacketQuery): Promise<void> => {
+    const { index } = await indexed();
+    return read((source) =>
+      costly ? keptPackets(source, index, query, remember) : wirePackets(source, index, query),
+    );
+  };
+  const readAhead = async ({ from, to }: Span): Promise<void> => {
+    const { index, printer } = await indexed();
+    for (const block of blocksIn(index, { from, to })) await read((source) => printer.print(source, block));
+    const span = { from: from - HEADERS_MARGIN_MS, to: to + HEADERS_MARGIN_MS };
+    await packets({ span, isWanted: () => false, visit: () => undefined });
+  };
   return {
-    ...(count > 0 ? { firstStamp: stamp(min[0] ?? 0) } : {}),
-    recognition: { ...recognition, reason: t('packet capture in {0} format', first.description) },
+    ...(firstAt !== undefined && { firstStamp: stamp(firstAt) }),
+    ...(costly?.isExtracted() && { readAhead }),
+    recognition: { ...recognition, reason },
     read: async (use) => {
       const { printer } = await indexed();
       return read((source) => use(new PacketText(source, printer)));
@@ -100,12 +120,22 @@ async function decodedFile(
       silences.set(ports.join(), found);
       return found;
     },
-    packets: async (query) => {
-      const { index } = await indexed();
-      return read((source) => wirePackets(source, index, query));
-    },
+    packets,
     notes: async (control) => (await indexed(control)).index.notes,
   };
+}
+
+/** Reads the time of the first packet, and whether the capture is known to have no TCP. */
+async function readStart(
+  file: ByteSource,
+  first: FirstSection,
+  read: WithSource,
+): Promise<{ readonly firstAt: number | undefined; readonly lacksTcp: boolean }> {
+  const start = await indexPackets(subSource(file, 0, START_BYTES), first);
+  const isInDoubt = start.count > 0 && file.size <= MAX_SEARCHED_BYTES && !(await hasTcp(file, start));
+  const lacksTcp =
+    isInDoubt && !(await read(async (source) => hasTcp(source, await indexPackets(source, first))));
+  return { firstAt: start.min[0], lacksTcp };
 }
 
 function textPart({ index, layout }: ProbedPart, read: WithSource): TextPart {

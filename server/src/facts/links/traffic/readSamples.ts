@@ -140,20 +140,27 @@ async function eachSample(
   const port = portPattern(ports);
   const read = log.dialect.connections?.fields?.(port, SOCKET_FIELDS, [...DROP_FIELDS, ...VOLUME_FIELDS]);
   const inSpan = blocksWhere(timeIndex, (min, max) => min <= to && max >= from);
-  const yielder = new Yielder();
-  const isRead = await log.read(async (source) => {
-    const printed = isPrinted(source) ? await source.withAddress?.(inSpan, port) : undefined;
-    if (printed ? printed.length > MAX_PRINTED_BLOCKS : inSpan.length > MAX_EXPORTED_BLOCKS) return false;
-    for (const block of printed ?? inSpan) {
-      const offset = offsets[block] ?? 0;
-      const bytes = new Uint8Array((offsets[block + 1] ?? offset) - offset);
-      const text = asLatin1(bytes.subarray(0, await source.read(bytes, offset)));
-      for (const sample of read?.(text) ?? []) visit(sample, (lines[block] ?? 0) + sample.line);
-      await yielder.yieldIfDue();
-    }
-    return true;
-  });
-  if (!isRead) return t('too many records per second');
+  const readAll = (): Promise<FieldSample[] | undefined> =>
+    log.read(async (source) => {
+      const printed = isPrinted(source) ? await source.withAddress?.(inSpan, port) : undefined;
+      if (printed ? printed.length > MAX_PRINTED_BLOCKS : inSpan.length > MAX_EXPORTED_BLOCKS)
+        return undefined;
+      const found: FieldSample[] = [];
+      const yielder = new Yielder();
+      for (const block of printed ?? inSpan) {
+        const offset = offsets[block] ?? 0;
+        const bytes = new Uint8Array((offsets[block + 1] ?? offset) - offset);
+        const text = asLatin1(bytes.subarray(0, await source.read(bytes, offset)));
+        for (const sample of read?.(text) ?? [])
+          found.push({ ...sample, line: (lines[block] ?? 0) + sample.line });
+        await yielder.yieldIfDue();
+      }
+      return found;
+    });
+  const samples = await (log.decoded?.samples?.remember(`sockets ${ports.join()} ${from} ${to}`, readAll) ??
+    readAll());
+  if (!samples) return t('too many records per second');
+  for (const sample of samples) visit(sample, sample.line);
   const [damage] = log.decoded ? await log.decoded.notes() : [];
   // No data file covers more than an hour, so damage at its end hides nothing later.
   const missingMs = timeout.to - (range ? clock.toInstant(range.max) : span.from);
