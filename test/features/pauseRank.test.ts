@@ -7,7 +7,10 @@ import { LogFolder } from '../support/logFolder.ts';
 import { dropsOut, logsWith, timeAt } from '../support/recurringDropouts.ts';
 import { runCli } from '../support/terminal.ts';
 
-const DROPOUT = logsWith([dropsOut(410)], 1_000);
+const TIMINGS = ['tickTime set to 2000', 'syncLimit set to 5'].map(
+  (text) => `${timeAt(3)} INFO QuorumPeer: ${text}`,
+);
+const DROPOUT = logsWith([...TIMINGS, dropsOut(410)], 1_000);
 
 /** Builds a unified GC log with a pause every 5 s from second `from`. Each also has its safepoint's line. */
 const gcLog = (lengths: readonly number[], from = 0): string =>
@@ -30,7 +33,6 @@ describe('the pauses of one JVM', () => {
   const current = gcLog(range(101, 200), 500);
   const files = {
     ...DROPOUT,
-    'zk-1/zoo.cfg': 'tickTime=2000\nsyncLimit=5\ndataDir=/data\n',
     'zk-1/gc.log.0': rotated,
     'zk-1/gc.log': current,
     'zk-1/kafka-gc.log': gcLog([900, 901]),

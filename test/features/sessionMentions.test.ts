@@ -63,6 +63,14 @@ describe('the lines that name a session', () => {
   });
 });
 
+it('the history of a session counts the repeats of a server message in one row', async () => {
+  const failure = (cxid: number): string =>
+    `10:00:0${cxid} INFO PrepRequestProcessor: Got user-level KeeperException when processing sessionid:0x${HEX} type:create cxid:0x${cxid} zxid:0x10000000${cxid} txntype:-1 reqpath:n/a Error Path:/a Error:KeeperErrorCode = NodeExists for /a`;
+  const cwd = new LogFolder({ 'zk-4/zookeeper.log': serverLog(4, ...[1, 2, 3].map(failure)) }).path;
+  const { out } = await runCli(['session', `0x${HEX}`, '.', '--zone', 'UTC'], { cwd });
+  assert.deepEqual(out.match(/cxid:0x\d|”, \d times/g), ['cxid:0x1', '”, 3 times']);
+});
+
 describe('a session whose first byte ends several myids', () => {
   const established =
     '10:00:00 INFO ZooKeeperServer: Established session 0x100000d8e4d0001 with negotiated timeout 4000 for client /10.0.0.9:40000';

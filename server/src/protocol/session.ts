@@ -53,6 +53,8 @@ export interface SessionAnswer {
 export interface SessionLine extends LineLocation {
   instant?: number;
   text: string;
+  /** How many lines with this message the log has about the session. This is the first. */
+  times: number;
 }
 
 /** How a disruption ended. `refused` means that the client had not reconnected when its log ends. */

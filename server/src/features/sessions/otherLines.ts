@@ -5,7 +5,6 @@ import { withoutColourCodes } from '../../log/copiedText.ts';
 import { instant } from '../../log/instant.ts';
 import type { SessionAnswer, SessionLine } from '../../protocol/session.ts';
 import { truncated } from '../../protocol/truncated.ts';
-import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -13,8 +12,9 @@ import { referencesInNotes } from '../navigation/notesReferences.ts';
 import { findReferences, logsToSearch } from '../navigation/references.ts';
 import { searchTargetOfSession } from '../navigation/searchTarget.ts';
 
-/** A history lists this many of the first and of the last lines of each file. */
-const LINES_AT_ENDS = 10;
+/** How many lines of each log are read, and how many rows it gets. Half are from its start, and half from its end. */
+const MAX_READ_LINES = 2_000;
+const MAX_ROWS = 20;
 const MAX_TEXT_LENGTH = 200;
 
 /** Adds the lines of all text logs and notes that name a session, and are no step of its life. Rejects with the signal's reason. */
@@ -39,19 +39,20 @@ export async function withOtherLines(
     for (const location of found) known.push(location);
     const all = [...new Set(found.map(({ range }) => range.start.line))];
     const lines = all.filter((line) => !stepLines.has(`${uri}:${line}`));
-    omitted += lines.splice(LINES_AT_ENDS, Math.max(0, lines.length - 2 * LINES_AT_ENDS)).length;
-    const read = await mapConcurrently(lines, 1, (line) => readLine(datedLog, line));
-    dated.push(...read.filter((line) => line !== undefined));
+    omitted += cutMiddle(lines, MAX_READ_LINES).length;
+    const rows = await readRows(datedLog, lines);
+    for (const { times } of cutMiddle(rows, MAX_ROWS)) omitted += times;
+    dated.push(...rows);
   }
   const inNotes = await referencesInNotes(snapshot, target, known, { signal });
   const noted = new Map(
     inNotes.map(({ location: { uri, range }, text }) => [
       `${uri}:${range.start.line}`,
-      { uri, line: range.start.line, text: shortened(text) },
+      { uri, line: range.start.line, text: shortened(text), times: 1 },
     ]),
   );
   const notedLines = [...noted.values()];
-  omitted += notedLines.splice(2 * LINES_AT_ENDS).length;
+  omitted += cutMiddle(notedLines, MAX_ROWS).length;
   const otherLines = [...dated, ...notedLines];
   return {
     ...answer,
@@ -62,17 +63,32 @@ export async function withOtherLines(
 
 const shortened = (text: string): string => truncated(withoutColourCodes(text).trim(), MAX_TEXT_LENGTH);
 
+/** Removes the items beyond a limit from the middle of a list, and returns them. */
+const cutMiddle = <Item>(items: Item[], limit: number): Item[] =>
+  items.splice(limit / 2, Math.max(0, items.length - limit));
+
 /**
- * Reads a line, without its header if it has one. Undefined for a server's line about a step, which the session's
- * life already counts. Rejects with an I/O error.
+ * Reads some lines without their headers. In a server log, each known message gets one row, and the steps that the
+ * session's life counts get none. Rejects with an I/O error.
  */
-async function readLine({ log, clock }: DatedLog, line: number): Promise<SessionLine | undefined> {
-  const [written = ''] = await readLines(log, line, line);
-  if (log.dialect.catalogue && log.dialect.sessions?.parseLine(written)?.step) return undefined;
-  const record = await recordOnLine(log, line);
-  const hasDates = log.dialect.timeBase === 'local' || log.dialect.timeBase === 'utc';
-  const isDated = hasDates && record !== undefined && Number.isFinite(record.stamp);
-  const hit = isDated ? hitOf(record, clock, instant(0)) : undefined;
-  const text = hit?.line === line ? hit.text : written;
-  return { uri: log.uri, line, text: shortened(text), ...(hit && { instant: hit.instant }) };
+async function readRows({ log, clock }: DatedLog, lines: readonly number[]): Promise<SessionLine[]> {
+  const { catalogue, sessions, timeBase } = log.dialect;
+  const hasDates = timeBase === 'local' || timeBase === 'utc';
+  const rows = new Map<string | number, SessionLine>();
+  for (const line of lines) {
+    const record = await recordOnLine(log, line);
+    const key = (catalogue && record?.kind) ?? line;
+    const first = rows.get(key);
+    if (first) {
+      first.times++;
+      continue;
+    }
+    const [written = ''] = await readLines(log, line, line);
+    if (catalogue && sessions?.parseLine(written)?.step) continue;
+    const isDated = hasDates && record !== undefined && Number.isFinite(record.stamp);
+    const hit = isDated ? hitOf(record, clock, instant(0)) : undefined;
+    const text = shortened(hit?.line === line ? hit.text : written);
+    rows.set(key, { uri: log.uri, line, text, times: 1, ...(hit && { instant: hit.instant }) });
+  }
+  return [...rows.values()];
 }

@@ -111,7 +111,7 @@ export function historyOf({ logs, deleted, otherLines = [] }: SessionAnswer): Hi
       words: t('deleted {0}', quoteLog(path)),
       times: 1,
     })),
-    ...otherLines.map((line) => ({ ...line, kind: 'line', words: '', times: 1 })),
+    ...otherLines.map((line) => ({ ...line, kind: 'line', words: '' })),
   ];
   const timeOf = ({ instant: at }: HistoryStep): number => at ?? Infinity;
   for (const addition of additions) {
