@@ -43,14 +43,15 @@ describe('a full temporary folder', () => {
     for (const [command = '', ...options] of [
       ['incidents'],
       ['unusual'],
+      ['session', '0x100007a1b2c0000'],
       ['correlate', ...at],
       ['correlate', ...at, '--format', 'markdown'],
       ['correlate', ...at, '--format', 'prompt'],
     ]) {
-      const { out } = await runCli([command, '.', ...options], { cwd: path });
-      const [first = '', ...more] = out.split(/\n(?! )/).filter((line) => line.includes('Incomplete: '));
+      const { out } = await runCli([command, ...options, '.'], { cwd: path });
+      const [first = '', ...more] = out.split('\n').filter((line) => line.includes('Incomplete: '));
       assert.match(first, /Incomplete: zk-4\.tar\.gz, zk-5\.tar\.gz: not read: /, out);
-      assert.match(first.replaceAll(/\s+/g, ' '), ADVICE);
+      assert.match(first, ADVICE);
       assert.deepEqual(more, []);
     }
   });

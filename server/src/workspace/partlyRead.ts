@@ -19,8 +19,13 @@ export type ReadFiles = Pick<
 const MAX_REASONS = 3;
 
 /** Names every file that makes an answer incomplete. Call it last, because some show that only when they are read. */
-export function incompleteFileNotes(files: ReadFiles): string[] {
-  const { unreadable, nonLogFiles, nameOf } = files;
+export const incompleteFileNotes = (files: ReadFiles): string[] => [
+  ...notReadNotes(files),
+  ...partlyReadNotes(files),
+];
+
+/** Names the files that an error or a limit kept from being read at all, with what to do. */
+export function notReadNotes({ unreadable, nonLogFiles, nameOf }: ReadFiles): string[] {
   const unread = [
     ...unreadable.filter(({ isGone }) => !isGone),
     ...nonLogFiles.filter(({ isOverLimit }) => isOverLimit),
@@ -33,7 +38,6 @@ export function incompleteFileNotes(files: ReadFiles): string[] {
       .slice(0, MAX_REASONS)
       .map(([reason, same]) => t('{0}.', t('{0}: not read: {1}', namesOf(same), reason))),
     ...(others.length > 0 ? [t('Not read in full: {0}.', namesOf(others))] : []),
-    ...partlyReadNotes(files),
   ];
 }
 

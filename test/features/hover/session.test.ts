@@ -109,7 +109,7 @@ table("a session's hover says how complete its search was", statusOf, [
   [
     'with too many sessions',
     { answer: searched({ omissions: ['a.log has too many sessions.'] }) },
-    'Only the newest sessions of large logs were searched.',
+    'Incomplete: a.log has too many sessions.',
   ],
   ['after a complete search', { answer: searched() }, 'Not found in the logs.'],
   ['without logs', { answer: decoded }, ''],

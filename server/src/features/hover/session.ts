@@ -85,7 +85,8 @@ function readingStatus(sessions: HoverSessions | undefined): string | undefined 
   if (sessions.isPartial) return t('The logs are still being read.');
   if (!logs) return undefined;
   if (sessions.skippedLogs > 0) return t('Logs not searched: {0}', sessions.skippedLogs);
-  if (logs.omissions) return t('Only the newest sessions of large logs were searched.');
+  const [incomplete] = incompleteTexts(logs);
+  if (incomplete !== undefined) return escapeMarkdown(incomplete);
   return (logs.seen ?? sessions.answer.client) ? undefined : t('Not found in the logs.');
 }
 

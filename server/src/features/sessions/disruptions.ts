@@ -16,6 +16,7 @@ import type { Statement } from '../../protocol/statements.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
+import { notReadNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { omissionNotes } from '../incidents/omissions.ts';
 import { clientsOfLosses, isWorthNaming } from './clientFailures.ts';
@@ -80,10 +81,10 @@ export async function withDisruptions(
   const [owner] = (await clientLogsOf(snapshot)).flatMap((client) =>
     client.sessions.filter((session) => session.id === id).map((session) => ({ client, session })),
   );
-  const { logs } = answer;
+  const logs = answer.logs && withNotes(answer.logs, notReadNotes(snapshot), undefined);
   if (!owner && !logs) return answer;
   const records = sessionRecordsOf(id, logs && (await snapshot.sessions.knownAbout(id)), owner);
-  const withClient = { ...answer, ...clientAndTimeout(records) };
+  const withClient = { ...answer, ...(logs && { logs }), ...clientAndTimeout(records) };
   if (!owner && records.life.length === 0) return { ...withClient, disruptions: [] };
   const incidents = await incidentsAround(records.life[0]?.uri ?? owner?.client.log.uri, snapshot, maxBytes);
   if (!incidents) return withClient;
