@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import type { Clock } from '../../log/clock.ts';
+import { incompleteTexts } from '../../protocol/omissions.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
 import type { RecordWithNeighbours } from '../document/lineSource.ts';

@@ -17,12 +17,13 @@ import {
   type PassOptions,
   toBytes,
 } from '../../passes/pass.ts';
+import type { LogCache } from '../../passes/passRunner.ts';
 import { passes, type PassName, type PassResult } from '../../passes/registry.ts';
 import { unlessRewritten } from '../../passes/rewritten.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type ByteSource, bytesAt, bytesSource, yieldingSource } from '../../reading/source/byteSource.ts';
 import { decodeText } from '../../reading/text/decodeText.ts';
-import { byteOrderMark } from '../../reading/text/lines.ts';
+import { byteOrderMark, countEmptyLines } from '../../reading/text/lines.ts';
 import { hasNoBreakSpaces, mayBeCopiedText, withoutNoBreakSpaces } from '../../reading/text/noBreakSpaces.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { MAGIC_BYTES } from '../../decoders/unpack/archiveFormat.ts';
@@ -51,11 +52,14 @@ const MIN_CACHED_BYTES = 1 << 20;
 export async function openArchivedLog(
   uri: string,
   namingPath: string | undefined,
-  entry: Content,
+  listed: Content,
   store: UnpackedStore,
   reader: LogReader,
 ): Promise<LogFile | Unusable> {
   const path = namingPath ?? uri;
+  const cacheOf = ({ key, size }: Content): LogCache | undefined =>
+    namingPath !== undefined && size >= MIN_CACHED_BYTES ? reader.cacheOf(uri, key) : undefined;
+  const entry = listed.withCache?.(cacheOf(listed)) ?? listed;
   if (kindsOf(path, entry.costly?.head ?? (await entry.head(MAGIC_BYTES))).length > 0) {
     const cache = namingPath === undefined ? undefined : reader.cacheOf(uri, entry.key);
     const binary = await openArchivedBinary(uri, path, entry, { store, cache });
@@ -73,8 +77,7 @@ export async function openArchivedLog(
     bytes = await content.head(HEAD_BYTES);
   }
   const { key: fingerprint } = content;
-  const isCached = namingPath !== undefined && content.size >= MIN_CACHED_BYTES;
-  const cachedContent = new CachedContent(content, isCached ? reader.cacheOf(uri, fingerprint) : undefined);
+  const cachedContent = new CachedContent(content, cacheOf(content));
   const read: LogFile['read'] = (use) => cachedContent.read(use);
   const isWhole = bytes.length < HEAD_BYTES;
   const size = isWhole ? bytes.length : Math.max(content.size, bytes.length + 1);
@@ -250,7 +253,7 @@ async function readFirstStamp(source: ByteSource, dialect: Dialect): Promise<Sta
 /** Finds the stamp of the first dated header among whole lines. */
 function firstStamp(bytes: Uint8Array, finder: HeaderFinder): Stamp | undefined {
   for (
-    let start = 0, lineFeed = bytes.indexOf(LF);
+    let start = countEmptyLines(bytes), lineFeed = bytes.indexOf(LF, start);
     lineFeed >= 0;
     start = lineFeed + 1, lineFeed = bytes.indexOf(LF, start)
   ) {

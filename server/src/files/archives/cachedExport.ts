@@ -12,7 +12,7 @@ import type { LogReader } from '../logReader.ts';
 import { type Origins, originsOf } from './exports.ts';
 
 /** A smaller export is converted in a moment. */
-export const MIN_CACHED_EXPORT_BYTES = 1 << 20;
+const MIN_CACHED_EXPORT_BYTES = 1 << 20;
 /** A larger entry would push too many others out of the cache. */
 const MAX_DEFLATED_BYTES = 64 << 20;
 

@@ -1,4 +1,5 @@
 import { HEAD_BYTES } from '../../formats/detect.ts';
+import type { LogCache } from '../../passes/passRunner.ts';
 import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
 import { withoutLeadingNuls } from '../../reading/source/hole.ts';
 import { statOf } from '../../reading/source/quickFileCalls.ts';
@@ -11,6 +12,7 @@ import { entrySource, type TarEntry } from '../../decoders/unpack/tar.ts';
 import { type CompressionFormat, unpackStream } from '../../decoders/unpack/unpackers.ts';
 import { withinLimits } from '../../decoders/unpack/withinLimits.ts';
 import type { ZipEntry } from '../../decoders/unpack/zip.ts';
+import { cachedLog } from './cachedExport.ts';
 import { untilBulkyRest } from './collectedArchive.ts';
 import { writeLog } from './exportedLog.ts';
 import { type ExportKind, wholeExport } from './exports.ts';
@@ -35,6 +37,8 @@ export interface Content {
    * Reads up to `count` bytes from the start, and decompresses no more than that. Rejects like `withSource`.
    */
   head(count: number): Promise<Uint8Array>;
+  /** For the log of an export: returns the same content, which keeps its converted bytes in a cache. */
+  readonly withCache?: (cache: LogCache | undefined) => Content;
   /** Present for a capture or tcpmon data file in an archive whose listing is cached. */
   readonly costly?: CostlyContent;
 }
@@ -163,9 +167,13 @@ export function exportedContent(
   kind: ExportKind,
   store: UnpackedStore,
   limits = BUNDLE_LIMITS,
+  cache?: LogCache,
 ): Content {
-  const unpack = withinLimits(async function* (source, control) {
-    yield* writeLog(kind.convert, await wholeExport(source), control);
+  const unpack = withinLimits((source, control) => {
+    async function* write(): AsyncGenerator<Uint8Array> {
+      yield* writeLog(kind.convert, await wholeExport(source), control);
+    }
+    return cache ? cachedLog(cache, write) : write();
   });
   const content = storedContent(`${parent.key}\nexport`, parent, identity, unpack, {
     store,
@@ -173,7 +181,11 @@ export function exportedContent(
     limits,
   });
   const withSource: Content['withSource'] = (use, control) => content.withSource(use, control);
-  return { ...content, head: (count) => plainContent(content.key, parent.size, withSource).head(count) };
+  return {
+    ...content,
+    head: (count) => plainContent(content.key, parent.size, withSource).head(count),
+    withCache: (logCache) => exportedContent(parent, kind, store, limits, logCache),
+  };
 }
 
 /** Returns the content of a zip entry. */
