@@ -99,9 +99,9 @@ it('a mark underlines the level, else an exception, else a separator, else the f
   assert.deepEqual(underlineRange({ uri: '', line: 0, text: 'Rto 2' }, 'tcp Rto=2 1698216128'), [19, 20]);
 });
 
-it('the Incidents view lists problems between the incidents, and leaves their evidence to the page', async () => {
+it('the Incidents view lists problems beside the incidents, and leaves their evidence to the page', async () => {
   const result = await answer;
-  const root = children(undefined, result);
+  const root = children(undefined, { ...result, ranking: [0, 2, 1] });
   assert.match(headingText(result) ?? '', /^2 incidents · 1 problem · 3 servers/);
   assert.deepEqual(
     root.map(({ kind }) => kind),
