@@ -1,6 +1,6 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { isLoopback } from '../facts/peers/addresses.ts';
-import type { Certainty, IncidentCause, Step as ShownStep } from '../protocol/incidents.ts';
+import type { Certainty, IncidentCause, LogSource, Step as ShownStep } from '../protocol/incidents.ts';
 import { type Deployment, deploymentOf, serversOf } from './deployment.ts';
 import { countUpToTest } from './guesses.ts';
 import { hostOf } from './inspect.ts';
@@ -49,21 +49,26 @@ function withCollectCommand(
   if (members.length > 0 && members.every(({ server }) => server.logs.some(({ log }) => log.collection)))
     return steps;
   const first = steps.find(({ asksForLogs, command }) => asksForLogs && command === undefined);
-  const source = members.some(({ launcher }) => launcher?.kind === 'pod')
-    ? '--namespace NAMESPACE'
-    : `${hostsArg(serversOf(members), first?.logsOf, cluster)} --sudo`;
-  const since = from ? ` --since ${new Date(from).toISOString().slice(0, 10)}` : '';
-  const command = `log-lens collect ${source}${since} --output more-logs`;
+  const source: LogSource = {
+    hosts: hostsOf(serversOf(members), first?.logsOf, cluster),
+    isNamespace: members.some(({ launcher }) => launcher?.kind === 'pod'),
+    ...(from ? { since: new Date(from).toISOString().slice(0, 10) } : {}),
+  };
+  const command = collectCommand(source);
   return steps.map((step) => (step === first ? { ...step, command, collectsLogs: source } : step));
 }
 
-/** Lists the hosts of the `wanted` servers, or else of all. It is a placeholder unless each has its own known address. */
-function hostsArg(all: readonly Server[], wanted: readonly Server[] | undefined, cluster: Cluster): string {
+export function collectCommand({ hosts, isNamespace, since }: LogSource): string {
+  const source = isNamespace ? '--namespace NAMESPACE' : `${hosts.join(' ') || 'HOSTS'} --sudo`;
+  return `log-lens collect ${source}${since ? ` --since ${since}` : ''} --output more-logs`;
+}
+
+/** Lists the hosts of the `wanted` servers, or else of all. Empty unless each has its own known address. */
+function hostsOf(all: readonly Server[], wanted: readonly Server[] | undefined, cluster: Cluster): string[] {
   const servers = wanted?.length ? wanted : all;
-  const hosts = new Set(servers.flatMap((server) => hostOf(server, cluster) ?? []));
+  const hosts = [...new Set(servers.flatMap((server) => hostOf(server, cluster) ?? []))];
   const isWhole = !cluster.coverage.isSparse && all.length > 1 && all.length >= cluster.size;
-  const isKnown = isWhole && hosts.size === servers.length && ![...hosts].some(isLoopback);
-  return isKnown ? [...hosts].join(' ') : 'HOSTS';
+  return isWhole && hosts.length === servers.length && !hosts.some(isLoopback) ? hosts : [];
 }
 
 function toProtocolStep(

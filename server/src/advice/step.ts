@@ -2,7 +2,7 @@ import { t } from '#translate';
 import type { FileRequest } from '../facts/attachments/missingFiles.ts';
 import type { Server } from '../facts/cluster.ts';
 import type { Container } from '../facts/containers/containers.ts';
-import type { Risk, Suspect } from '../protocol/incidents.ts';
+import type { LogSource, Risk, Suspect } from '../protocol/incidents.ts';
 import type { PodName } from '../zookeeper/kubernetes/podNames.ts';
 import type { Deployment } from './deployment.ts';
 
@@ -32,8 +32,8 @@ export interface AdviceStep {
   readonly asksForLogs?: true;
   /** With `asksForLogs`: the servers whose files are missing. Without it, the step is about all. */
   readonly logsOf?: readonly Server[] | undefined;
-  /** On the step that got that command: the arguments that say where it collects. */
-  readonly collectsLogs?: string;
+  /** Set on the step that got that command. */
+  readonly collectsLogs?: LogSource;
   /** Whether the step starts or restarts its servers. */
   readonly isStart?: boolean;
   /** Set if the command starts, stops or restarts the servers. Containers then get one of Docker. */

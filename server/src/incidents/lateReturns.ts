@@ -6,9 +6,9 @@ import { isNetworkFault } from '../diagnosis/traits.ts';
 import { type Cluster, isVoter } from '../facts/cluster.ts';
 import { isInOwnLog } from '../facts/outages/outages.ts';
 import { leaderDuring } from '../facts/roles/leaders.ts';
+import { periodsBegunIn } from '../facts/roles/periods.ts';
 import { instant } from '../log/instant.ts';
 import type { OutageGroup } from './groupOutages.ts';
-import { wasRestarted } from './outageTexts.ts';
 
 /** A follower may first wait for its old leader until `initLimit`, which is usually two timeouts. */
 const MAX_TIMEOUTS_TO_REJOIN = 3;
@@ -36,7 +36,8 @@ export function splitOffLateReturns(group: OutageGroup, cluster: Cluster): Outag
 
 function staysOutUnexplained(outage: DiagnosedOutage, cluster: Cluster): boolean {
   const { server, isOwnFault, isEndUnknown, joinFailure } = outage;
-  const isUnexplained = !isOwnFault && joinFailure?.isSymptom === true && !wasRestarted(outage);
+  const hasKeptRunning = periodsBegunIn(server, 'starting', outage).length === 0;
+  const isUnexplained = !isOwnFault && joinFailure?.isSymptom === true && hasKeptRunning;
   if (!isUnexplained || isEndUnknown || !isVoter(server) || !isInOwnLog(outage)) return false;
   return leaderDuring(outage, MAX_TIMEOUTS_TO_REJOIN * server.timeoutMs, cluster) !== undefined;
 }

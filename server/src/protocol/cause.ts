@@ -94,8 +94,8 @@ export interface Step {
   linkToUnusual?: string;
   /** Set if the step only asks what ran just before. The answer replaces it, if the host's logs have one. */
   asksWhatRan?: true;
-  /** If the step's command collects the logs that it asks for: where. Not part of the terminal's JSON. */
-  collectsLogs?: string;
+  /** Set if the step's command collects the logs that it asks for. Not part of the terminal's JSON. */
+  collectsLogs?: LogSource;
   /** Set on the step which says that nothing is to be done. Only the JSON has that step, without this field. */
   isHidden?: true;
   /** Set on a final check: that its servers are serving, or can connect to a peer. */
@@ -111,3 +111,11 @@ export interface Step {
 }
 
 export type Suspect = 'gc' | 'disk' | 'mtu';
+
+/** Where `log-lens collect` fetches logs, and from which day on. */
+export interface LogSource {
+  /** Empty if they are not known. */
+  hosts: string[];
+  isNamespace: boolean;
+  since?: string;
+}

@@ -1,5 +1,6 @@
 // Gives the advice that several blocks of an answer share only once.
 import { t } from '#translate';
+import { collectCommand } from '../../advice/advise.ts';
 import { isAggravating } from '../../diagnosis/traits.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Step } from '../../protocol/incidents.ts';
@@ -42,7 +43,7 @@ export class SharedSteps {
   withNewSteps(field: LabelledField, { example, cause }: FindingGroup, numbers?: string): LabelledField {
     if ('quotes' in field || !field.steps) return field;
     const steps = field.steps.map((step) =>
-      step.collectsLogs ? this.#withEarliestCommand(step, example.ensemble) : step,
+      step.collectsLogs ? this.#withSharedCommand(step, example.ensemble) : step,
     );
     const list = JSON.stringify(steps);
     const earlier = this.#lists.get(list);
@@ -64,15 +65,20 @@ export class SharedSteps {
     return isAsked && mayOmit ? [] : [withoutCommand];
   }
 
-  /** Gives a request the command of the earliest one for the same hosts, which also fetches the later logs. */
-  #withEarliestCommand(request: Step, ensemble: string | undefined): Step {
+  /** Gives a request one command for all in its ensemble: it has all their hosts, and reaches back to the earliest. */
+  #withSharedCommand(request: Step, ensemble: string | undefined): Step {
     const { incidents, problems } = this.#findings;
-    const [first = request] = [...incidents, ...problems.filter(({ undated }) => !undated)]
+    const sources = [...incidents, ...problems.filter(({ undated }) => !undated)]
       .filter((finding) => finding.ensemble === ensemble)
       .sort((a, b) => a.from - b.from)
-      .flatMap(
-        ({ cause }) => cause.steps?.filter(({ collectsLogs }) => collectsLogs === request.collectsLogs) ?? [],
-      );
-    return { ...request, ...(first.command !== undefined && { command: first.command }) };
+      .flatMap(({ cause }) => cause.steps?.flatMap(({ collectsLogs }) => collectsLogs ?? []) ?? []);
+    const [earliest] = sources;
+    // For containers, the step has no such command.
+    const hasCommand = request.collectsLogs && request.command === collectCommand(request.collectsLogs);
+    if (!earliest || !hasCommand) return request;
+    const areKnown = sources.every(({ hosts }) => hosts.length > 0);
+    const hosts = areKnown ? [...new Set(sources.flatMap((source) => source.hosts))].sort() : [];
+    const collectsLogs = { ...earliest, hosts };
+    return { ...request, command: collectCommand(collectsLogs), collectsLogs };
   }
 }

@@ -132,8 +132,9 @@ function mayHaveLedTo(finding: Finding, { instant, lines: [line] }: UnusualRow):
   const action = readAction(text);
   const sudden = suddenFaultOf(finding.cause);
   const { program } = splitSyslogMessage(text);
-  // The kernel reports a condition that lasts, such as a full table of connections.
-  const isTooEarly = sudden && program !== 'kernel' && leadMs > maxLeadMsOf(sudden) + SLACK_MS;
+  // The kernel reports conditions that last. Without a cause, so may any daemon of the host.
+  const mayBeCondition = program === 'kernel' || (program !== '' && !action && hasOpenCause(finding.cause));
+  const isTooEarly = sudden && !mayBeCondition && leadMs > maxLeadMsOf(sudden) + SLACK_MS;
   if (isTooEarly) return false;
   if (action && (onlyReads(action) || (action.kind === 'start' && leadMs > LEAD_MS))) return false;
   if (action || program !== '') return instant <= (finding.beganBy ?? startOf(finding)) + SLACK_MS;

@@ -143,7 +143,8 @@ function faultsOfIncident(incident: Incident, context: FaultContext, isBehind = 
     return [{ ...about, sudden, names: ZOOKEEPER, onset }];
   };
   return outages
-    .filter(({ fault, startUnknown }, index) => (fault ?? index === 0) && !startUnknown)
+    .filter(({ fault }, index) => fault ?? index === 0)
+    .filter(({ from, startUnknown }) => !startUnknown || from < incident.from)
     .flatMap(faultOf);
 }
 
