@@ -164,6 +164,6 @@ describe('reading a collection', () => {
   it('advises the command for a missing log, with the hosts and the day', async () =>
     assert.match(
       await answer(LEADER, 'incidents', '--all'),
-      /\$ log-lens collect (?:10\.30\.0\.1\d ){5}--sudo --since 2026-12-25 --output more-logs\n/,
+      /\$ log-lens collect 10\.30\.0\.14 --sudo --since 2026-12-25 --output more-logs\n/,
     ));
 });

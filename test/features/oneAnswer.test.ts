@@ -101,10 +101,10 @@ Caused by: java.lang.NumberFormatException: For input string: "10s"`;
   );
 });
 
-it('the command that collects more has the hosts and the day', async () =>
+it('the command that collects more has the hosts of the missing files, and the day', async () =>
   assert.match(
     await printed({ ...ensemble({ 1: [timesOut('10:01:00'), follows('10:01:02')] }), ...CONFIG }),
-    /\$ log-lens collect 10\.0\.0\.1 10\.0\.0\.2 10\.0\.0\.3 --sudo --since 2026-03-02 /,
+    /\$ log-lens collect 10\.0\.0\.1 10\.0\.0\.3 --sudo --since 2026-03-02 /,
   ));
 
 it('a CPU limit is no secret, and is checked first', async () => {

@@ -19,7 +19,7 @@ checkPartialLogs('first', [
     'Server 5 (leader) stopped responding for 12 s, and then its process ended',
   ],
   ['a follower is cut off', '14:36', [2], 35, 'Server 2 was probably cut off'],
-  ['the leader is left with a minority', '15:21', [4], 40, 'Server 4 (leader) was probably cut off'],
+  ['the leader is left with a minority', '15:21', [4], 40, 'Server 4 (leader) and server 3 were'],
   ['a link drops packets one way', '16:15', [2], 35, 'Server 2 was probably cut off'],
   [
     'the host of the leader is gone',

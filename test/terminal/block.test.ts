@@ -64,11 +64,12 @@ describe('the block of a network fault', () => {
       assert.match(await piped(folder), /Before +kernel logged .*NIC Link is Down.* {2}\(hci-33-23/),
     ));
 
-  it('gives an action of seconds ago its distance, and no step', () =>
+  it('leaves out an action of seconds ago that does not fit', () =>
     inCase('five-hosts/rack-uplink', async (folder) => {
       const { out, lineCount } = await onScreen(folder);
       assert.ok(lineCount <= MAX_LINES_OF_ONE_FINDING, out);
-      assert.deepEqual(out.match(/[\d.]+ s earlier|vmagent/g), ['9 s earlier', 'vmagent']);
+      assert.match(out, /^#1 .* Servers 3 and 5 were cut off from servers 6, 11 and 12\.$/m);
+      assert.doesNotMatch(out, /Before|vmagent/);
     }));
 
   it('ends with a check of each address, and no placeholder', () =>
