@@ -152,7 +152,7 @@ async function checkFirstJump(workbench) {
   };
   await rows();
   await workbench.screenshot('first-answer');
-  await eventually(rows, (items) => items.some(({ label }) => label.includes('packet loss')), 'the cause');
+  await eventually(rows, (items) => items.some(({ label }) => label.includes('were cut off')), 'the cause');
   assert.equal(places.size, 1, 'the servers stay in their place');
   await workbench.screenshot('traffic-arrived');
   await workbench.press('Enter');
