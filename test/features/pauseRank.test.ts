@@ -4,7 +4,7 @@ import { describe, it } from 'node:test';
 import { diagnose, type Files } from '../support/diagnosis.ts';
 import { hoverIn } from '../support/hoverIn.ts';
 import { LogFolder } from '../support/logFolder.ts';
-import { dropsOut, logsWith, timeAt } from '../support/recurringDropouts.ts';
+import { dropsOut, logsWith, syslog, timeAt } from '../support/recurringDropouts.ts';
 import { runCli } from '../support/terminal.ts';
 
 const TIMINGS = ['tickTime set to 2000', 'syncLimit set to 5'].map(
@@ -83,5 +83,24 @@ describe('GC as the cause of one lost connection', () => {
     const withLong = gcLog(short.with(81, 1_500));
     assert.equal(await ruledOut({ 'zk-1/gc.log': gcLog(short), 'zk-3/gc.log': withLong }), undefined);
     assert.equal(await ruledOut({}), undefined);
+  });
+});
+
+describe('the step for a freeze', () => {
+  const pause = `${timeAt(409)} WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately 15000 ms, total pause: info level: 0, warn level: 1\nNo GCs detected`;
+  const stepsWith = async (seconds: readonly number[]): Promise<string> => {
+    const { incidents } = await diagnose({
+      ...logsWith([pause, dropsOut(410)], 1_000),
+      'zk-1/messages': syslog(seconds.map((second) => [second, 'agent[7]: still running'])),
+    });
+    return incidents[0]?.cause.steps?.map(({ words }) => words).join('\n') ?? '';
+  };
+
+  it('suspects no VM snapshot if another program on the host kept logging', async () => {
+    assert.match(await stepsWith(range(380, 430)), /^Check the process of server 1 .* kept running\.$/m);
+  });
+
+  it('suspects one if that program was silent too', async () => {
+    assert.match(await stepsWith([...range(380, 394), ...range(409, 430)]), /VM snapshot/);
   });
 });

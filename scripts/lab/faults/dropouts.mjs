@@ -59,7 +59,7 @@ function dropoutsUnder(limitMs) {
     handlers: [
       {
         sentence:
-          /^(?:Add the GC log|Check the host of|If .+ has no GC log,|Until it happens again,|Stop right afterwards|Add the files) /,
+          /^(?:Add the GC log|Check the (?:host|process) of|If .+ has no GC log,|Until it happens again,|Stop right afterwards|Add the files) /,
         act: ({ takeCommand }) => takeCommand(),
       },
     ],
