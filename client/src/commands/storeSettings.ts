@@ -26,10 +26,8 @@ export async function storeEntries({ name, isGlobal, values }: Entries): Promise
   const stored = storedEntries(name, isGlobal);
   const isInWorkspaceFile = !isGlobal && vscode.workspace.workspaceFile !== undefined;
   const path = [...(isInWorkspaceFile ? ['settings'] : []), `logLens.${name}`];
-  for (const file of stored ? await settingsFiles(isGlobal) : []) {
-    const document = await vscode.workspace.openTextDocument(file);
-    if (hasCommentsIn(document.getText(), path)) return editEntries(document, path, values);
-  }
+  const document = stored && (await (isGlobal ? openUserSettings(name) : openWorkspaceSettings()));
+  if (document && hasCommentsIn(document.getText(), path)) return editEntries(document, path, values);
   const kept = Object.entries(stored ?? {}).filter(([key]) => !(key in values));
   const entries = [...kept, ...Object.entries(values).filter(([, value]) => value !== undefined)];
   const value = entries.length > 0 ? Object.fromEntries(entries) : undefined;
@@ -70,27 +68,33 @@ function nextChange(): Promise<void> {
   });
 }
 
-let userFiles: Promise<vscode.Uri[]> | undefined;
-
-function settingsFiles(isGlobal: boolean): Promise<vscode.Uri[]> | vscode.Uri[] {
-  if (isGlobal) return (userFiles ??= findUserFiles());
+async function openWorkspaceSettings(): Promise<vscode.TextDocument | undefined> {
   const { workspaceFile, workspaceFolders: [folder] = [] } = vscode.workspace;
+  const file = workspaceFile ?? (folder && vscode.Uri.joinPath(folder.uri, '.vscode', 'settings.json'));
   // An untitled workspace has no file that the user wrote.
-  if (workspaceFile) return workspaceFile.scheme === 'untitled' ? [] : [workspaceFile];
-  return folder ? [vscode.Uri.joinPath(folder.uri, '.vscode', 'settings.json')] : [];
+  return file && file.scheme !== 'untitled' ? vscode.workspace.openTextDocument(file) : undefined;
 }
 
-/** No API locates the user's settings, so each file is opened once, and closed again. The remote one wins. */
-async function findUserFiles(): Promise<vscode.Uri[]> {
+/** Opens the user's settings that have a setting: the local ones, or else those of the remote machine. */
+async function openUserSettings(name: string): Promise<vscode.TextDocument | undefined> {
+  const local = await openByCommand('workbench.action.openSettingsJson');
+  if (!vscode.env.remoteName || local?.getText().includes(`"logLens.${name}"`)) return local;
+  return openByCommand('workbench.action.openRemoteSettingsFile');
+}
+
+const filesByCommand = new Map<string, vscode.Uri>();
+
+/** No API locates the user's settings. So the command that shows them is run once, and its tab is closed again. */
+async function openByCommand(command: string): Promise<vscode.TextDocument | undefined> {
   const { tabGroups } = vscode.window;
-  const files: vscode.Uri[] = [];
-  for (const name of [...(vscode.env.remoteName ? ['openRemoteSettingsFile'] : []), 'openSettingsJson']) {
+  if (!filesByCommand.has(command)) {
     const earlier = tabGroups.all.flatMap(({ tabs }) => tabs);
-    await vscode.commands.executeCommand(`workbench.action.${name}`);
+    await vscode.commands.executeCommand(command);
     const tab = tabGroups.activeTabGroup.activeTab;
-    if (!(tab?.input instanceof vscode.TabInputText)) continue;
-    files.push(tab.input.uri);
+    if (!(tab?.input instanceof vscode.TabInputText)) return undefined;
+    filesByCommand.set(command, tab.input.uri);
     if (!earlier.includes(tab)) await tabGroups.close(tab);
   }
-  return files;
+  const file = filesByCommand.get(command);
+  return file && vscode.workspace.openTextDocument(file);
 }

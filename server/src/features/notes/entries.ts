@@ -128,6 +128,8 @@ function commentAbove(
   const hasTitle = blocks[0]?.kind === 'heading';
   // The paragraph below the title is about the whole incident, unless the entry has no other comment.
   const firstPossible = hasTitle && (hasComment || linkIndex > 2) ? 2 : 0;
+  // A comment is written as one line. An entry that has none may stand below any longer text.
+  if (!hasComment && (blocks[linkIndex - 1]?.lines.length ?? 0) > 1) return [];
   let first = linkIndex;
   while (first > firstPossible && isProse(blocks[first - 1], isNested)) first--;
   if (first < linkIndex || hasComment) return blocks.slice(first, linkIndex);
