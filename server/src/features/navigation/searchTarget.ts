@@ -98,8 +98,10 @@ export function mentionsOn(
     (token) =>
       columns.some((column) => token.start <= column && column < token.end) && target.isNamedBy(token),
   );
+  // A server's known message says what each of its numbers is.
+  const taken = dialect.catalogue ? tokens : named;
   const bare = (target.findBareNumbers?.(line) ?? []).filter(
-    ({ start, end }) => !named.some((token) => token.start < end && start < token.end),
+    ({ start, end }) => !taken.some((token) => token.start < end && start < token.end),
   );
   return [...named, ...bare].sort((a, b) => a.start - b.start);
 }
