@@ -35,6 +35,7 @@ it("a decimal session id in an application's log has a hover and references", as
     assert.deepEqual(locations.map((location) => location.uri.split('/').at(-2)).sort(), [
       'broker',
       'gateway',
+      'gateway',
       'zk-1',
       'zk-2',
       'zk-3',
