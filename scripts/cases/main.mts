@@ -5,7 +5,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { build, buildCommit } from './builds.ts';
 import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
-import { judgeViews } from './checks/views.ts';
+import { judgeViews, SETS_WITH_ALL_VIEWS } from './checks/views.ts';
 import { compare } from './compare.ts';
 import { LanguageServers } from './languageServer.ts';
 import { caseOfEntry, parseKnownFailures, report } from './report.ts';
@@ -18,6 +18,7 @@ const USAGE = `Usage: npm run cases -- [SET[/CASE]…] [OPTION]
 Judges the answers about the cases in test/cases.
   --compare COMMIT  Show how the answers differ from those of COMMIT. Also takes ./FOLDER with any logs
   --reworded        Also check that nothing else changes when every text of ours is replaced by another
+  --all-views       Compare the terminal, Correlate and the report with the list in every set
   --commit COMMIT   Use COMMIT instead of the working tree
   --extract FOLDER  Only write the logs of the cases into FOLDER`;
 
@@ -30,7 +31,12 @@ const caseOfFolder = (folder: string): Case => ({
   writeTo: (target) => cp(folder, target, { recursive: true, preserveTimestamps: true }),
 });
 
-async function judgeAll(cases: readonly Case[], dist: string, rewords = false): Promise<number> {
+async function judgeAll(
+  cases: readonly Case[],
+  dist: string,
+  rewords = false,
+  allViews = false,
+): Promise<number> {
   const known = parseKnownFailures(readFileSync(join(CASES_FOLDER, 'knownFailures.txt'), 'utf8'));
   // This throws if a listed case does not exist.
   listCases(known.map(caseOfEntry));
@@ -39,7 +45,8 @@ async function judgeAll(cases: readonly Case[], dist: string, rewords = false): 
   const editors = new LanguageServers(dist);
   await visitCases(cases, dist, async (each, product) => {
     const failures = await judge(each.truth, product);
-    results.set(each.name, [...failures, ...(await judgeViews(product, editors))]);
+    const isThorough = allViews || SETS_WITH_ALL_VIEWS.includes(dirname(each.name));
+    results.set(each.name, [...failures, ...(await judgeViews(product, editors, isThorough))]);
     if (rewords) plain.set(each, await answersOf(each.truth, product));
   }).finally(() => editors.close());
   const changed = rewords ? await compareReworded(plain, dist) : 0;
@@ -56,6 +63,7 @@ async function main(): Promise<void> {
       commit: { type: 'string' },
       extract: { type: 'string' },
       reworded: { type: 'boolean' },
+      'all-views': { type: 'boolean' },
       help: { type: 'boolean' },
     },
     allowPositionals: true,
@@ -74,7 +82,7 @@ async function main(): Promise<void> {
   const dist = values.commit ? join(buildCommit(values.commit), 'dist') : build();
   const count = await (values.compare
     ? compare(cases, dist, values.compare)
-    : judgeAll(cases, dist, values.reworded));
+    : judgeAll(cases, dist, values.reworded, values['all-views']));
   if (values.compare) console.log(`${cases.length - count} same, ${count} changed`);
   process.exitCode = count > 0 ? 1 : 0;
 }

@@ -1,4 +1,4 @@
-// Holds the views to the editor's list of findings. This is checked for every case.
+// Holds the views to the editor's list of findings.
 import type { MessageConnection } from 'vscode-languageserver/node';
 import {
   type Correlation,
@@ -15,8 +15,25 @@ import type { FailedCheck } from '../truth.ts';
 
 type Findings = Partial<Pick<IncidentsAnswer, 'incidents' | 'problems'>>;
 
-/** Checks that the list, the terminal, Correlate, the timeline and the report have the same findings. */
-export async function judgeViews(product: Product, editors: LanguageServers): Promise<FailedCheck[]> {
+/** The sets whose cases also hold the terminal, Correlate and the report to the list. A report is costly. */
+export const SETS_WITH_ALL_VIEWS = [
+  'clients',
+  'commands',
+  'curator-only',
+  'dependants',
+  'misjudged',
+  'partitions',
+  'programs',
+  'reduced',
+  'state',
+];
+
+/** Checks that the timeline has the findings of the list, and with `isThorough` that the other views do. */
+export async function judgeViews(
+  product: Product,
+  editors: LanguageServers,
+  isThorough: boolean,
+): Promise<FailedCheck[]> {
   const printed = await product.incidents();
   const { incidents = [], problems = [] } = printed;
   if (incidents.length === 0 && problems.every(({ undated }) => undated)) return [];
@@ -25,12 +42,13 @@ export async function judgeViews(product: Product, editors: LanguageServers): Pr
       command: 'logLens.incidents',
       arguments: [{}],
     });
+    const faults = [...rankingFaults(list), ...(await timelineFaults(server, list))];
+    if (!isThorough) return faults;
     return [
+      ...faults,
       // The editor has neither the options nor the pipe of a case.
       ...(product.readsWholeFolder ? differences('the terminal', printed, list) : []),
       ...correlateFaults(product, printed),
-      ...rankingFaults(list),
-      ...(await timelineFaults(server, list)),
       ...(await reportFaults(server, list)),
     ];
   };

@@ -114,7 +114,8 @@ export function beforeQuotes(finding: Finding, style: OutputStyle): Quote[] {
   if (actions.length > 0) return actions;
   const from = startOf(finding);
   const rows = (finding.unusual ?? []).filter((row) => mayHaveLedTo(finding, row));
-  return rows.slice(0, 1).flatMap((row) =>
+  // Without a cause, each unusual line may be the only clue.
+  return (hasOpenCause(finding.cause) ? rows : rows.slice(0, 1)).flatMap((row) =>
     row.lines.slice(0, 1).map((line) => {
       const leadMs = from - row.instant;
       const distance = leadMs > SLACK_MS && t('{0} earlier', formatDuration(leadMs));
@@ -130,16 +131,17 @@ function mayHaveLedTo(finding: Finding, { instant, lines: [line] }: UnusualRow):
   const text = line?.text ?? '';
   const leadMs = startOf(finding) - instant;
   const action = readAction(text);
-  const sudden = suddenFaultOf(finding.cause);
+  const isOpen = hasOpenCause(finding.cause);
+  const sudden = suddenFaultOf(finding.cause) ?? (action && isOpen ? 'unknown' : undefined);
   const { program } = splitSyslogMessage(text);
   // The kernel reports conditions that last. Without a cause, so may any daemon of the host.
-  const mayBeCondition = program === 'kernel' || (program !== '' && !action && hasOpenCause(finding.cause));
+  const mayBeCondition = program === 'kernel' || (program !== '' && !action && isOpen);
   const isTooEarly = sudden && !mayBeCondition && leadMs > maxLeadMsOf(sudden) + SLACK_MS;
   if (isTooEarly) return false;
   if (action && (onlyReads(action) || (action.kind === 'start' && leadMs > LEAD_MS))) return false;
   if (action || program !== '') return instant <= (finding.beganBy ?? startOf(finding)) + SLACK_MS;
   // An application may notice a fault before the servers' logs show it.
-  return hasOpenCause(finding.cause) ? SLACK_MS < leadMs && leadMs <= LEAD_MS : leadMs > LEAD_MS;
+  return isOpen ? SLACK_MS < leadMs && leadMs <= LEAD_MS : leadMs > LEAD_MS;
 }
 
 /** Quotes the action that came just before most incidents of a recurrence. */
