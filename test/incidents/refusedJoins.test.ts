@@ -36,6 +36,18 @@ describe('a connection that the leader logs', () => {
     assert.equal(await isStillOut(withLeaderLines(attempts)), true);
   });
 
+  it('leaves the end open if it is a second attempt, and the logs end with it', async () => {
+    const reset =
+      '10:04:59.400 ERROR LearnerHandler: Unexpected exception in LearnerHandler: \njava.io.EOFException';
+    const { incidents } = await diagnose(
+      withLeaderLines([connects('10:04:59.300'), reset, connects('10:04:59.600')]),
+    );
+    assert.deepEqual(
+      incidents.map(({ open, endUnknown }) => [open, endUnknown]),
+      [[undefined, true]],
+    );
+  });
+
   it('is a join at the end of such a series, if the leader keeps it', async () => {
     const attempts = ['00.000', '00.400', '00.800'].map((at) => connects(`10:02:${at}`));
     assert.equal(await isStillOut(withLeaderLines(attempts)), false);

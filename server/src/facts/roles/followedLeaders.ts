@@ -39,6 +39,7 @@ export async function signsOf(server: Server, control: TaskControl): Promise<Dat
   const all: DatedPeerSign[] = [];
   const lastJoins = new Map<number, DatedPeerSign>();
   const failedJoins = new Set<DatedPeerSign>();
+  const retries = new Set<DatedPeerSign>();
   for (const datedLog of logs) {
     const { log, clock } = datedLog;
     for (const row of await scannedRows(datedLog, PEER_KINDS, omissions)) {
@@ -61,9 +62,11 @@ export async function signsOf(server: Server, control: TaskControl): Promise<Dat
       lastJoins.set(sign.serverId, dated);
       if (!previous || Math.abs(dated.at - previous.at) >= SAME_EVENT_MS) continue;
       failedJoins.add(previous);
+      const isSeries = retries.has(previous);
+      retries.add(dated);
       // The leader's role or log ended before it could show the outcome of this attempt.
       const isCutOff = isBelow(periodAt(server, dated.at)?.to, dated.at + SAME_EVENT_MS);
-      if (isCutOff && row.kind !== 'learner-synchronised') failedJoins.add(dated);
+      if (isCutOff && isSeries && row.kind !== 'learner-synchronised') failedJoins.add(dated);
     }
     control.signal?.throwIfAborted();
   }
