@@ -1,6 +1,8 @@
 // Asks a build of log-lens about one kept story, and judges its answers.
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { judgeHistory } from './judge/history.mjs';
 import { judgeCorrelation, judgeIncidents, judgeOtherEnd } from './judge/judge.mjs';
 import { firstWarnings, withStrays } from './keptStory.mjs';
 import { findPairs } from './pairs.mjs';
@@ -17,6 +19,18 @@ import { reductionsOf } from './reductions.mjs';
 
 const INCIDENTS = ['incidents', '.'];
 
+/** Only the report's JSON has the history of each server. @param {string} logs @param {Ask} ask */
+async function reportOn(logs, ask) {
+  const folder = mkdtempSync(join(tmpdir(), 'log-lens-judge-'));
+  const path = join(folder, 'report.json');
+  try {
+    await ask(logs, ['report', '.', '--output', path]);
+    return JSON.parse(readFileSync(path, 'utf8'));
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
 /** @param {string} logs @param {Truth} recorded @param {Ask} ask @returns {Promise<Result[]>} */
 export async function judgeStory(logs, recorded, ask) {
   const truth = withStrays(recorded, logs);
@@ -25,6 +39,11 @@ export async function judgeStory(logs, recorded, ask) {
   const results = [
     { source: 'incidents', question: INCIDENTS.join(' '), judgements: judgeIncidents(overview, truth) },
   ];
+  results.push({
+    source: 'incidents',
+    question: 'report .',
+    judgements: judgeHistory(await reportOn(logs, ask), truth),
+  });
   for (const warning of firstWarnings(truth, logs)) {
     const args = ['correlate', '.', '--at', warning.place];
     const judgements = judgeCorrelation(await answerTo(args), warning, overview, truth);

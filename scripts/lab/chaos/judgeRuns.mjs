@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runBuild } from '../diagnose.mjs';
+import { HISTORY } from './judge/history.mjs';
 import { KINDS, MARKS } from './judge/judge.mjs';
 import { judgeReductions, judgeStory } from './judgeRun.mjs';
 import { findFlaw } from './truth.mjs';
@@ -40,7 +41,7 @@ export function describeTotals(stories) {
       '',
       SOURCES.flatMap(() => VERDICTS),
     ),
-    ...[...KINDS, MARKS].map((kind) =>
+    ...[...KINDS, HISTORY, MARKS].map((kind) =>
       row(
         kind,
         SOURCES.flatMap((source) => VERDICTS.map((verdict) => count(source, kind, verdict))),
