@@ -118,6 +118,13 @@ describe('expired sessions', () => {
   });
 });
 
+it('a log that begins with the votes of the first election shows no dropout', async () => {
+  const firstVote = (myid: number): string =>
+    vote('10:00:01.900', myid, '0x0', 0).replace('LEADING', 'LOOKING').replace('round:0x2', 'round:0x1');
+  const log = serverLog(1, firstVote(2), firstVote(3), follows('10:00:02.200'), runs('10:05:00'));
+  assert.deepEqual((await diagnose({ 'zk-1/zookeeper.log': log })).incidents, []);
+});
+
 describe('a long election', () => {
   /** Server 1 loses its leader at 10:01:00, and follows again at 10:01:46. */
   const lostAt = (lookingAt: string): Files =>

@@ -356,8 +356,13 @@ export function processIn(
 }
 
 /** Whether a server was available before its first observation. One that only looks for a leader may have just started. */
-const wasAvailableBefore = ({ role, how, reporter }: PeerObservation): boolean =>
-  (role === 'looking' || role === 'down') && (how !== 'looking' || reporter.periods[0]?.beganBefore === true);
+function wasAvailableBefore({ role, how, reporter, vote }: PeerObservation): boolean {
+  if (how !== 'looking') return role === 'looking' || role === 'down';
+  const [first] = reporter.periods;
+  // Each process counts its elections from 1, so this log begins in the first one.
+  const isFirstElection = first?.role === 'looking' && vote?.round === 1;
+  return first?.beganBefore === true && !isFirstElection;
+}
 
 /**
  * Whether a server that is first observed as its process ends had never joined the leader. If the leader's log
