@@ -13,7 +13,7 @@ import {
 /**
  * @typedef {import('./facts.mjs').Truth} Truth
  * @typedef {import('./facts.mjs').Span} Span
- * @typedef {Span & { role: string, serving: boolean }} Role
+ * @typedef {{ from: number, to: number, role: string, serving: boolean }} Role
  *
  * @typedef {object} Claim
  * @property {string} text

@@ -13,6 +13,9 @@ import { STATE_TOLERANCE_MS } from './coverage.ts';
 /** After a pause, a server logs the connections that it lost within this time, in ms. */
 const LATE_LOSSES_MS = 3_000;
 
+/** Any other exception is about what the connection delivered, so the server was reading it. */
+const CLOSED_CONNECTION = /EOFException|SocketException|SSLException|Connection reset|Broken pipe/;
+
 /** Finds the silence in which a server may have lost its leader, or its followers, long before it noticed. */
 export async function findLateNotice(
   outage: ServerOutage,
@@ -23,7 +26,8 @@ export async function findLateNotice(
   const term = leadershipFollowedIn(lostRole, cluster);
   const isLeaderLongGone = from > (term?.period.to ?? from) + LATE_LOSSES_MS;
   const ownFailures = troublesAtStart(outage, 'zxids-used-up', 'out-of-memory', 'disk-full', 'disk-failed');
-  const isUnexplained = !pause && nextRole.role !== 'down' && ownFailures.length === 0;
+  const isOnlyClosed = lost?.exceptions.length === 0 || CLOSED_CONNECTION.test(lost?.text ?? '');
+  const isUnexplained = !pause && nextRole.role !== 'down' && ownFailures.length === 0 && isOnlyClosed;
   const mayBeLate =
     lost?.category === 'leader-hung-up'
       ? isLeaderLongGone || !isSeenByLeader(outage, cluster)
