@@ -14,6 +14,7 @@ import { withinLimits } from '../../decoders/unpack/withinLimits.ts';
 import type { ZipEntry } from '../../decoders/unpack/zip.ts';
 import { cachedLog } from './cachedExport.ts';
 import { untilBulkyRest } from './collectedArchive.ts';
+import type { CostlyContent } from './costlyContent.ts';
 import { writeLog } from './exportedLog.ts';
 import { type ExportKind, wholeExport } from './exports.ts';
 import type { UnpackInto, UnpackedBytes, UnpackedStore } from './unpackedStore.ts';
@@ -41,14 +42,6 @@ export interface Content {
   readonly withCache?: (cache: LogCache | undefined) => Content;
   /** Present for a capture or tcpmon data file in an archive whose listing is cached. */
   readonly costly?: CostlyContent;
-}
-
-/** What is known of a file without extracting the large archive that holds it. */
-export interface CostlyContent {
-  /** The first bytes that identify its kind. Of a capture, they end before its first packet. */
-  readonly head: Uint8Array;
-  /** Whether this process has extracted the archive. */
-  isExtracted(): boolean;
 }
 
 /** Opens a file on disk. Rejects with an I/O error. */

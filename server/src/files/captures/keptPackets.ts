@@ -1,10 +1,10 @@
 // Keeps what is read of a capture in a collected archive, so that a later command need not extract it again.
 // That is the printed lines and the TCP headers, and never a packet's bytes.
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import type { PacketIndex } from '../../decoders/packets/packetIndex.ts';
 import type { KeepBlock } from '../../decoders/packets/packetPrinter.ts';
 import { readPacketRows, visitPacketRows } from '../../decoders/packets/packetRows.ts';
 import type { PacketQuery } from '../../decoders/packets/wirePackets.ts';
+import { deflateBlock, inflateBlock } from '../../decoders/unpack/deflateBlock.ts';
 import type { Span } from '../../log/instant.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { yieldToOthers } from '../../reading/yielder.ts';
@@ -16,7 +16,7 @@ const BLOCKS_PER_ENTRY = 16;
 export const keptLines =
   (remember: Remember): KeepBlock =>
   async (block, print) =>
-    inflateRawSync(await remember(`lines ${block}`, async () => deflateRawSync(await print(), { level: 1 })));
+    inflateBlock(await remember(`lines ${block}`, async () => deflateBlock(await print())));
 
 /** Lists the blocks that may have packets in a span. */
 export const blocksIn = ({ min, max }: PacketIndex, { from, to }: Span): number[] =>
