@@ -45,9 +45,17 @@ describe('the socket addresses of a real incident', () => {
       const [, end, host = '', port] = /LearnerHandler-\/((.*?):(\d+)):/.exec(line) ?? [];
       if (end === undefined) continue;
       const found = await references(name, index, end);
-      assert.deepEqual(found, plainSearch(all, host, Number(port)), end);
+      const mentions = plainSearch(all, host, Number(port));
+      const isSample = (location: string): boolean => location.includes('tcpmon');
+      // Of the samples, only the first and those with a change are listed.
+      assert.deepEqual(
+        found,
+        mentions.filter((location) => !isSample(location) || found.includes(location)),
+        end,
+      );
+      assert.equal(found.some(isSample), mentions.some(isSample), end);
       assert.ok(found.includes(`${name}:${index}`), end);
-      const series = found.filter((location) => location.includes('tcpmon')).length;
+      const series = found.filter(isSample).length;
       context.diagnostic(`${end}: ${found.length - series} lines of ZooKeeper, ${series} of tcpmon`);
       if (series > 0) measured++;
     }
@@ -57,11 +65,8 @@ describe('the socket addresses of a real incident', () => {
   it('show the retransmissions before the leader dropped its learner', async () => {
     const { hover, definition } = await editor(files());
     const text = await hover('19-43/zookeeper.log', 3, '10.255.0.141');
-    assert.match(
-      text,
-      /10:31:49–10:31:50 \+1, 10:31:52–10:31:53 \+1, 10:31:54–10:31:55 \+1, 10:32:01–10:32:02 \+1, 10:32:20–10:32:21 \+1/,
-    );
-    assert.match(text, /10\.255\.0\.141:41168 ↔ 10\.255\.0\.143:2888/);
+    assert.match(text, /^Retransmitted \| at 10:31:50, then after 3 s, 2 s, 7 s, 19 s$/m);
+    assert.match(text, /tcp\.port == 2888 && tcp\.port == 41168 && ip\.addr == 10\.255\.0\.143/);
     const [first] = await definition('19-43/zookeeper.log', 3, '10.255.0.141');
     assert.match(first ?? '', /tcpmon\.txt:\d+$/);
   });

@@ -150,7 +150,7 @@ async function checkTcpmon(workbench) {
   await waitUntilReadable(workbench, 'RetransTotal=', 1);
   await closePick(workbench, 'Enter');
   await waitForCursorsOnMarks(workbench);
-  await waitForLabels(workbench, [/^server 12 · starting line$/, /^server 12 · −\d/]);
+  await waitForLabels(workbench, [/^server 12 · starting line$/, /^server 12 · same connection · −\d/]);
   await workbench.screenshot('next-key-tcpmon');
   await focusPane(workbench, 1);
   assert.match(await correlate(workbench, CUT_OFF), /^Around (?:13|05):06:[34]/);

@@ -91,6 +91,23 @@ zk-3/zookeeper.log 10:01:02.100 Follower sid: 1 : info : 10.0.0.`,
   ],
 ]);
 
+const onGoodbye = {
+  ...BOTH_LOST,
+  'zk-3/zookeeper.log': BOTH_LOST['zk-3/zookeeper.log']!.replace('GOODBYE /10.0.0.1', '<|>$&'),
+};
+const firstTrouble = async (times: string[]): Promise<string> => {
+  const totals = Object.fromEntries(['10:00:01', ...times].map((time, index) => [time, index]));
+  return (
+    /tcpmon\.txt (\S+)/.exec(await marksOf(withSamples(onGoodbye, samples('10.0.0.1:4000', totals))))?.[1] ??
+    'none'
+  );
+};
+
+table('the first trouble of a connection is', firstTrouble, [
+  ['the start of a backoff', ['10:00:18', '10:00:21', '10:00:23', '10:00:30', '10:00:49'], '10:00:18.000'],
+  ['no earlier single retransmission', ['10:00:20', '10:00:38', '10:00:51', '10:00:52'], '10:00:51.000'],
+]);
+
 const CAPTURE = Buffer.from(
   captureOf(`
     10:00:20.000000 ${LEADER} > 10.0.0.1:4000 [P.] seq 1 PING 0x1

@@ -4,6 +4,7 @@ import { cachedByKey } from '../../log/cached.ts';
 import type { TcpSegment } from '../../log/connection.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
 import { stamp } from '../../log/instant.ts';
+import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -149,7 +150,7 @@ export const closeAmong = (events: readonly SocketEvent[]): SocketEvent | undefi
 
 /**
  * Lists the troubles that led up to the loss of a connection, and those after it. A healthy link has single
- * retransmissions, so those before a calm of two timeouts are left out. An RST after a FIN only cleans up.
+ * retransmissions, so those before a calm are left out. An RST after a FIN only cleans up.
  */
 export function troublesOf(events: readonly SocketEvent[], at: number, timeoutMs: number): SocketEvent[] {
   const close = closeAmong(events);
@@ -160,8 +161,12 @@ export function troublesOf(events: readonly SocketEvent[], at: number, timeoutMs
       (event === close && event.kind === 'RST'),
   );
   const lastStray = troubles.findLastIndex((trouble, index) => {
-    const nextAt = Math.min(at, troubles[index + 1]?.at ?? at);
-    return nextAt - trouble.at > 2 * timeoutMs;
+    const calmMs = Math.min(at, troubles[index + 1]?.at ?? at) - trouble.at;
+    const previousMs = trouble.at - (troubles[index - 1]?.at ?? trouble.at);
+    // The kernel doubles its wait with each attempt.
+    const isBackingOff = previousMs < calmMs && calmMs <= 4 * previousMs;
+    const isInLastTimeout = at - trouble.at <= timeoutMs + CLOCK_TOLERANCE_MS;
+    return calmMs > timeoutMs / 2 && !isBackingOff && !isInLastTimeout;
   });
   return troubles.slice(lastStray + 1);
 }

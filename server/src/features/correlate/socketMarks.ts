@@ -7,6 +7,7 @@ import {
 import { closeAmong, troublesOf } from '../../correlation/connections/socketEvents.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { endpointsIn, isSameEndpoint } from '../../log/endpoint.ts';
+import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Hit, LogHits } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -14,7 +15,7 @@ import { isDecodedFormat } from '../render/decodedFormats.ts';
 
 /**
  * Finds the first trouble of a lost connection, or else its end, or its nearest line. Only a file that the correlation
- * has read already is searched. Without trouble, it leaves the mark to a `cause` on that connection.
+ * has read already is searched. A `cause` on that connection outweighs a single retransmission.
  */
 export async function lineOfConnection(
   log: LogHits,
@@ -29,9 +30,11 @@ export async function lineOfConnection(
   // An unreadable file is already reported in its row.
   const found = await readConnectionIn(dated, query).catch(() => undefined);
   if (!found) return undefined;
-  const [trouble] = connection && isAtLoss ? troublesOf(found.events, query.at, connection.timeoutMs) : [];
-  if (trouble) return trouble;
+  const troubles = connection && isAtLoss ? troublesOf(found.events, query.at, connection.timeoutMs) : [];
+  const [first] = troubles.filter(({ at }) => at <= query.at + CLOCK_TOLERANCE_MS);
+  if (first && (!cause || troubles.length > 1)) return first;
   if (cause && !isOfOtherSocket(cause, followed)) return undefined;
+  if (troubles[0]) return troubles[0];
   return (isAtLoss ? closeAmong(found.events) : undefined) ?? found.nearest;
 }
 

@@ -177,13 +177,15 @@ function retransmissionTimes(events: readonly SocketEvent[], display: Display): 
   return [start, { text: t(', then after ') }, ...joined([...gaps, ...more], t(', '))];
 }
 
-/** Finds the first FIN or RST. Without a capture, the state of each socket shows that it sent a FIN. */
+/** Finds the first FIN or RST. A FIN that waits behind lost data is never sent, and only its socket's state shows it. */
 function closesOf(ways: Ways): SocketEvent[] {
   const captured = closeAmong(ways.flatMap(({ events }) => events).sort(byTime));
-  if (captured) return [captured];
-  return ways
+  const sampled = ways
     .flatMap(({ events }) => events.find(({ state }) => state?.startsWith('FIN_WAIT')) ?? [])
     .sort(byTime);
+  // A sample is taken up to a second after its timestamp.
+  const isSampledFirst = sampled.some(({ at }) => !captured || at + SECOND_MS < captured.at);
+  return isSampledFirst || !captured ? sampled : [captured];
 }
 
 const timeOf = ({ at, isSample }: SocketEvent, display: Display): string =>

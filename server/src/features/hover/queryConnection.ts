@@ -26,7 +26,7 @@ export interface ConnectionDetails extends ConnectionsAround {
   readonly captures: readonly Capture[];
   /** Present if the servers logged it. */
   readonly quorum: QuorumConnection | undefined;
-  /** The measured directions, if the data is from the time of its loss. */
+  /** The measured directions of a lost connection. */
   readonly directions: readonly Direction[];
   /** Until when retransmissions are listed. Those after a loss only follow from it. */
   readonly until: number;
