@@ -39,6 +39,8 @@ export interface SessionAnswer {
   otherLines?: SessionLine[];
   /** How many more such lines there are. */
   omittedLines?: number;
+  /** Present if the server logs are too large to be searched for such lines. */
+  skipsServerLogs?: true;
   timeout?: { requestedMs?: number; negotiatedMs: number };
   /**
    * The session's disruptions, in time order. Absent if the logs were not analysed, because there are none or

@@ -16,6 +16,8 @@ import { searchTargetOfSession } from '../navigation/searchTarget.ts';
 const MAX_READ_LINES = 2_000;
 const MAX_ROWS = 20;
 const MAX_TEXT_LENGTH = 200;
+/** Larger server logs are not read a second time. The steps of a session's life come from all of them. */
+const MAX_SERVER_BYTES = 64 << 20;
 
 /** Adds the lines of all text logs and notes that name a session, and are no step of its life. Rejects with the signal's reason. */
 export async function withOtherLines(
@@ -27,7 +29,10 @@ export async function withOtherLines(
   if (id === 0n) return answer;
   const target = searchTargetOfSession(id);
   const { copies } = (await snapshot.ensemble(signal)).roster;
-  const logs = distinctLogs([...(await snapshot.datedLogs()), ...(await snapshot.dateOtherLogs())], copies);
+  const all = distinctLogs([...(await snapshot.datedLogs()), ...(await snapshot.dateOtherLogs())], copies);
+  const serverBytes = all.reduce((sum, { log }) => sum + (log.dialect.catalogue ? log.size : 0), 0);
+  const skipsServerLogs = serverBytes > MAX_SERVER_BYTES;
+  const logs = all.filter(({ log }) => !(skipsServerLogs && log.dialect.catalogue));
   const life = answer.logs?.life ?? [];
   const stepLines = new Set(life.map(({ uri, line }) => `${uri}:${line}`));
   const known: Location[] = [];
@@ -37,8 +42,8 @@ export async function withOtherLines(
     const { uri } = datedLog.log;
     const found = await findReferences(logsToSearch([datedLog.log]), target, undefined, { signal });
     for (const location of found) known.push(location);
-    const all = [...new Set(found.map(({ range }) => range.start.line))];
-    const lines = all.filter((line) => !stepLines.has(`${uri}:${line}`));
+    const named = [...new Set(found.map(({ range }) => range.start.line))];
+    const lines = named.filter((line) => !stepLines.has(`${uri}:${line}`));
     omitted += cutMiddle(lines, MAX_READ_LINES).length;
     const rows = await readRows(datedLog, lines);
     for (const { times } of cutMiddle(rows, MAX_ROWS)) omitted += times;
@@ -58,6 +63,7 @@ export async function withOtherLines(
     ...answer,
     ...(otherLines.length > 0 && { otherLines }),
     ...(omitted > 0 && { omittedLines: omitted }),
+    ...(skipsServerLogs && { skipsServerLogs }),
   };
 }
 
