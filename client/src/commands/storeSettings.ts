@@ -10,6 +10,11 @@ export interface Entries {
   readonly values: Readonly<Record<string, unknown>>;
 }
 
+interface SettingsFile {
+  readonly uri: vscode.Uri;
+  readonly text: string;
+}
+
 /** How long VS Code may take to apply saved settings. */
 const APPLY_TIMEOUT_MS = 5_000;
 
@@ -26,33 +31,31 @@ export async function storeEntries({ name, isGlobal, values }: Entries): Promise
   const stored = storedEntries(name, isGlobal);
   const isInWorkspaceFile = !isGlobal && vscode.workspace.workspaceFile !== undefined;
   const path = [...(isInWorkspaceFile ? ['settings'] : []), `logLens.${name}`];
-  const document = stored && (await (isGlobal ? openUserSettings(name) : openWorkspaceSettings()));
-  if (document && hasCommentsIn(document.getText(), path)) return editEntries(document, path, values);
+  const file = stored && (await (isGlobal ? readUserSettings(name) : readWorkspaceSettings()));
+  if (file && hasCommentsIn(file.text, path)) return editEntries(file, path, values);
   const kept = Object.entries(stored ?? {}).filter(([key]) => !(key in values));
   const entries = [...kept, ...Object.entries(values).filter(([, value]) => value !== undefined)];
   const value = entries.length > 0 ? Object.fromEntries(entries) : undefined;
   await vscode.workspace.getConfiguration('logLens').update(name, value, isGlobal);
 }
 
+/** Writes the file itself, because an edit would open a tab, and format the file on saving. */
 async function editEntries(
-  document: vscode.TextDocument,
+  { uri, text }: SettingsFile,
   path: readonly string[],
   values: Entries['values'],
 ): Promise<void> {
-  if (document.isDirty) throw new Error(t('The settings have unsaved changes. Save them, and try again.'));
-  const before = document.getText();
-  const after = Object.entries(values).reduce(
-    (text, [key, value]) => withEntry(text, path, key, value),
-    before,
+  if (vscode.workspace.textDocuments.some((document) => document.isDirty && document.uri.path === uri.path))
+    throw new Error(t('The settings have unsaved changes. Save them, and try again.'));
+  const changed = Object.entries(values).reduce(
+    (before, [key, value]) => withEntry(before, path, key, value),
+    text,
   );
-  if (after === before) return;
-  const edit = new vscode.WorkspaceEdit();
-  edit.replace(document.uri, new vscode.Range(0, 0, document.lineCount, 0), after);
+  if (changed === text) return;
   const applied = nextChange();
-  if (!(await vscode.workspace.applyEdit(edit)) || !(await document.save()))
-    throw new Error(
-      t('Cannot write {0}. Check its permissions.', vscode.workspace.asRelativePath(document.uri)),
-    );
+  await vscode.workspace.fs.writeFile(uri, Buffer.from(changed)).then(undefined, () => {
+    throw new Error(t('Cannot write {0}. Check its permissions.', vscode.workspace.asRelativePath(uri)));
+  });
   await applied;
 }
 
@@ -68,33 +71,37 @@ function nextChange(): Promise<void> {
   });
 }
 
-async function openWorkspaceSettings(): Promise<vscode.TextDocument | undefined> {
+/** Undefined if it cannot be read, like that of an untitled workspace. */
+const read = async (uri: vscode.Uri | undefined): Promise<SettingsFile | undefined> =>
+  uri &&
+  vscode.workspace.fs.readFile(uri).then(
+    (bytes) => ({ uri, text: Buffer.from(bytes).toString() }),
+    () => undefined,
+  );
+
+function readWorkspaceSettings(): Promise<SettingsFile | undefined> {
   const { workspaceFile, workspaceFolders: [folder] = [] } = vscode.workspace;
-  const file = workspaceFile ?? (folder && vscode.Uri.joinPath(folder.uri, '.vscode', 'settings.json'));
-  // An untitled workspace has no file that the user wrote.
-  return file && file.scheme !== 'untitled' ? vscode.workspace.openTextDocument(file) : undefined;
+  return read(workspaceFile ?? (folder && vscode.Uri.joinPath(folder.uri, '.vscode', 'settings.json')));
 }
 
-/** Opens the user's settings that have a setting: the local ones, or else those of the remote machine. */
-async function openUserSettings(name: string): Promise<vscode.TextDocument | undefined> {
-  const local = await openByCommand('workbench.action.openSettingsJson');
-  if (!vscode.env.remoteName || local?.getText().includes(`"logLens.${name}"`)) return local;
-  return openByCommand('workbench.action.openRemoteSettingsFile');
+/** Reads the user's settings that have a setting: the local ones, or else those of the remote machine. */
+async function readUserSettings(name: string): Promise<SettingsFile | undefined> {
+  const local = await read(await locateBy('workbench.action.openSettingsJson'));
+  if (!vscode.env.remoteName || local?.text.includes(`"logLens.${name}"`)) return local;
+  return read(await locateBy('workbench.action.openRemoteSettingsFile'));
 }
 
 const filesByCommand = new Map<string, vscode.Uri>();
 
 /** No API locates the user's settings. So the command that shows them is run once, and its tab is closed again. */
-async function openByCommand(command: string): Promise<vscode.TextDocument | undefined> {
+async function locateBy(command: string): Promise<vscode.Uri | undefined> {
+  if (filesByCommand.has(command)) return filesByCommand.get(command);
   const { tabGroups } = vscode.window;
-  if (!filesByCommand.has(command)) {
-    const earlier = tabGroups.all.flatMap(({ tabs }) => tabs);
-    await vscode.commands.executeCommand(command);
-    const tab = tabGroups.activeTabGroup.activeTab;
-    if (!(tab?.input instanceof vscode.TabInputText)) return undefined;
-    filesByCommand.set(command, tab.input.uri);
-    if (!earlier.includes(tab)) await tabGroups.close(tab);
-  }
-  const file = filesByCommand.get(command);
-  return file && vscode.workspace.openTextDocument(file);
+  const earlier = tabGroups.all.flatMap(({ tabs }) => tabs);
+  await vscode.commands.executeCommand(command);
+  const tab = tabGroups.activeTabGroup.activeTab;
+  if (!(tab?.input instanceof vscode.TabInputText)) return undefined;
+  filesByCommand.set(command, tab.input.uri);
+  if (!earlier.includes(tab)) await tabGroups.close(tab);
+  return tab.input.uri;
 }
