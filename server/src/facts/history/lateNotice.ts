@@ -1,8 +1,10 @@
 // A server that resumes after a pause logs what happened meanwhile as if it happened then.
 import { instant, shift } from '../../log/instant.ts';
+import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
 import { type Cluster, isVoter, MAX_UNLOGGED_MS } from '../cluster.ts';
 import { linesOf } from '../links/dropouts.ts';
 import { leaderLinkOf } from '../links/leaderLink.ts';
+import { failedWith } from '../messages/stackTrace.ts';
 import { troublesAtStart } from '../outages/failures.ts';
 import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { silencesOf } from '../pauses/serverPauses.ts';
@@ -12,9 +14,6 @@ import { STATE_TOLERANCE_MS } from './coverage.ts';
 
 /** After a pause, a server logs the connections that it lost within this time, in ms. */
 const LATE_LOSSES_MS = 3_000;
-
-/** Any other exception is about what the connection delivered, so the server was reading it. */
-const CLOSED_CONNECTION = /EOFException|SocketException|SSLException|Connection reset|Broken pipe/;
 
 /** Finds the silence in which a server may have lost its leader, or its followers, long before it noticed. */
 export async function findLateNotice(
@@ -26,7 +25,9 @@ export async function findLateNotice(
   const term = leadershipFollowedIn(lostRole, cluster);
   const isLeaderLongGone = from > (term?.period.to ?? from) + LATE_LOSSES_MS;
   const ownFailures = troublesAtStart(outage, 'zxids-used-up', 'out-of-memory', 'disk-full', 'disk-failed');
-  const isOnlyClosed = lost?.exceptions.length === 0 || CLOSED_CONNECTION.test(lost?.text ?? '');
+  const { closed, reset, brokenPipe, closedLocally } = NETWORK_FAILURES;
+  // Any other exception is about what the connection delivered, so the server was reading it.
+  const isOnlyClosed = !lost?.exceptions.length || failedWith(lost, closed, reset, brokenPipe, closedLocally);
   const isUnexplained = !pause && nextRole.role !== 'down' && ownFailures.length === 0 && isOnlyClosed;
   const mayBeLate =
     lost?.category === 'leader-hung-up'
