@@ -1,9 +1,17 @@
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
+import type { Known } from '../../log/known.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { isQuorumWithout } from '../quorum.ts';
-import type { Phase } from './history.ts';
+import type { State } from './serverHistory.ts';
+
+/** A time in which no server changed its state. */
+interface Steady extends Span {
+  readonly states: readonly State[];
+  readonly writes: Known;
+  readonly stalled?: readonly Server[];
+}
 
 /** The slow fsyncs of a server. One thread makes them, so they follow each other. */
 const fsyncsOf = cached(({ troubles }: Server): Span[] =>
@@ -24,7 +32,10 @@ function fsyncsIn(server: Server, { from, to }: Span): Span[] {
  * Marks where slow disks stopped writes. A server acknowledges nothing during an fsync, but it still answers
  * pings, so the leader may keep its role.
  */
-export const withStalledWrites = (phases: readonly Phase[], cluster: Cluster): Phase[] =>
+export const withStalledWrites = <Phase extends Steady>(
+  phases: readonly Phase[],
+  cluster: Cluster,
+): Phase[] =>
   phases.flatMap((phase) => {
     if (phase.writes === 'no' || cluster.voters <= 1) return phase;
     const changes = phase.states
@@ -38,7 +49,7 @@ export const withStalledWrites = (phases: readonly Phase[], cluster: Cluster): P
     return parts.every(({ writes }) => writes === phase.writes) ? phase : parts;
   });
 
-function markStalled(phase: Phase, cluster: Cluster): Phase {
+function markStalled<Phase extends Steady>(phase: Phase, cluster: Cluster): Phase {
   const { states, from } = phase;
   const stalled = states.flatMap(({ server, serving, absence }) =>
     fsyncsIn(server, serving === 'no' && absence ? { from: absence.from, to: phase.to } : phase).length > 0
