@@ -2,7 +2,7 @@ import { cached } from '../../log/cached.ts';
 import { lastTimeOf } from '../../workspace/clients/repeats.ts';
 import { isMisdated } from '../clocks/doubtfulLines.ts';
 import type { Cluster } from '../cluster.ts';
-import { periodBegunBy } from '../roles/periods.ts';
+import { periodBegunBy, periodsBegunIn } from '../roles/periods.ts';
 import { addressesOf, failedAttempts } from './attempts.ts';
 import type { ClientEvent } from './clientLogs.ts';
 import { type Disruption, expiryOf, type KnownOutage } from './disruption.ts';
@@ -77,6 +77,8 @@ function isNoticedLate({ kind, wasConnected, at }: ClientEvent, outage: KnownOut
   const { from, to, noWritesMs, server } = outage;
   const closedBy = from + Math.max(noWritesMs, server.timeoutMs) + OUTAGE_SLACK_MS;
   const isClose = wasConnected && kind === 'connection-closed';
+  // A member that runs standalone accepts clients during its outage, and closes their connections when it ends.
+  if (periodsBegunIn(server, 'standalone', outage).length > 0) return false;
   return isClose && noWritesMs > 0 && closedBy < at && at < to - OUTAGE_SLACK_MS;
 }
 
