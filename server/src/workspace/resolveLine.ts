@@ -1,4 +1,4 @@
-import { cachedOrigins } from '../files/archives/cachedExport.ts';
+import { cachedOrigins } from '../files/archives/cachedOrigins.ts';
 import type { Origins } from '../files/archives/exports.ts';
 import { toLineOfLog } from '../files/excerpts/documentLines.ts';
 import { findOriginal } from '../files/excerpts/findOriginal.ts';

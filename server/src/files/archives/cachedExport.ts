@@ -5,14 +5,7 @@ import { CompressedBytes, type CompressedPieces } from '../../decoders/unpack/co
 import { type Cut, CutExport, Damaged } from '../../decoders/unpack/limits.ts';
 import type { LogCache } from '../../passes/passRunner.ts';
 import { chunksOf } from '../../reading/records/eachRecord.ts';
-import { parseFingerprint } from '../../reading/source/quickFileCalls.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
-import type { LogFile } from '../logFile.ts';
-import type { LogReader } from '../logReader.ts';
-import { type Origins, originsOf } from './exports.ts';
 
-/** A smaller export is converted in a moment. */
-const MIN_CACHED_EXPORT_BYTES = 1 << 20;
 /** A larger entry would push too many others out of the cache. */
 const MAX_DEFLATED_BYTES = 64 << 20;
 
@@ -61,19 +54,4 @@ async function* recorded(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   }
   copy.end();
   return { pieces: copy.toPieces(), damage };
-}
-
-/** Works like {@link originsOf}, with the cache for a large export on disk. */
-export async function cachedOrigins(
-  { uri, fingerprint, read }: Pick<LogFile, 'uri' | 'fingerprint' | 'read'>,
-  reader: LogReader | undefined,
-  control?: TaskControl,
-): Promise<Origins> {
-  const isLarge = (parseFingerprint(fingerprint)?.size ?? 0) >= MIN_CACHED_EXPORT_BYTES;
-  const cache = isLarge ? reader?.cacheOf(uri, fingerprint) : undefined;
-  const saved = await cache?.load('origins');
-  if (saved) return deserialize(saved) as Origins;
-  const origins = await read((source) => originsOf(source, control));
-  await cache?.save('origins', serialize(origins));
-  return origins;
 }
