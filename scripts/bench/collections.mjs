@@ -74,7 +74,7 @@ async function visit(program, folder, openLog) {
     textDocument: { uri, languageId: 'zookeeper-log', version: 1, text },
   });
   const lines = text.split('\n');
-  const line = lines.findIndex((each) => each.includes('Unexpected exception'));
+  const line = lines.findIndex((each) => each.includes('Unexpected exception in LearnerHandler'));
   const position = { line, character: lines[line].indexOf('Unexpected') };
   await server.request('textDocument/hover', { textDocument: { uri }, position });
   const { logs } = await server.execute('logLens.correlate', { uri, line, before: false });
