@@ -2,6 +2,7 @@ import { t } from '#translate';
 import { capturePackets } from '../../../advice/collect.ts';
 import type { Advice } from '../../../advice/step.ts';
 import { type Cluster, isVoter, type Server, troublesBetween } from '../../../facts/cluster.ts';
+import { runsInKubernetes } from '../../../facts/kubernetes/pods.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { findSides, type Sides } from '../../../facts/links/sides.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
@@ -61,9 +62,11 @@ export const leaderCutOff: Rule = {
     );
     if (!leader || !cutOff[0]) return undefined;
     const firstAt = cutOff[0].from;
-    const timedOut = outages.filter(
-      (outage) => isVoter(outage.server) && hasTimedOut(outage, leader.server, firstAt, cluster),
-    );
+    // A leader in a pod may be throttled, so the timeouts of its followers alone show no cut.
+    const mayBeThrottled = runsInKubernetes(cluster);
+    const timedOut = outages
+      .filter((outage) => isVoter(outage.server) && hasTimedOut(outage, leader.server, firstAt, cluster))
+      .filter((outage) => !mayBeThrottled || peerReportOf(outage) !== undefined);
     const lost = new Set([
       ...[...cutOff, ...timedOut].map(({ server }) => server),
       ...timedOutAround(
