@@ -226,7 +226,7 @@ describe('the correlation window of a line that reports a timeout', () => {
     });
     const session = causeWindow({ instant: at, uri, timeout: { kind: 'session', ms: 4_000 } }, options);
     assert.deepEqual([session.from, session.provisional], [at - 4_000, true]);
-    const answer = { logs: [], pivot: { uri }, window: quorum } as unknown as Correlation;
+    const answer = { logs: [], pivot: { uri }, window: quorum, pending: [] } as unknown as Correlation;
     assert.deepEqual(awaitedUris(answer), [uri]);
   });
 

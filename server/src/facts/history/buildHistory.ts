@@ -47,7 +47,7 @@ export async function buildHistory(
     ...whileMember(dated, cluster)
       .filter((outage) => !wasReadOnResume(outage, paused))
       .map((outage) => ({ ...outage, from: outage.stoppedAt })),
-    ...logged.filter(isProvenWait),
+    ...logged.filter((outage) => isProvenWait(outage, cluster)),
   ];
   const history = new History(cluster, absences);
   const written = await spansWithWrites(history);
@@ -58,11 +58,13 @@ export async function buildHistory(
   };
 }
 
-/** Whether a server waited for longer than a start takes, or failed meanwhile. */
-const isProvenWait = (outage: ServerOutage): boolean =>
-  isWait(outage) &&
-  outage.shownBy !== 'nothing' &&
-  (!outage.needsCause || outage.isOpen === true || failuresIn(outage.server, outage).length > 0);
+/** Whether a server waited for longer than a start takes, failed meanwhile, or still waits when all logs end. */
+function isProvenWait(outage: ServerOutage, { span }: Cluster): boolean {
+  if (!isWait(outage) || outage.shownBy === 'nothing') return false;
+  const { server, to, isOpen, needsCause } = outage;
+  const lastsToEnd = isOpen === true && to + server.timeoutMs >= (span?.to ?? to);
+  return !needsCause || lastsToEnd || failuresIn(server, outage).length > 0;
+}
 
 /** Finds the losses of several followers during which a transaction log shows writes, and so a quorum. */
 async function spansWithWrites(history: History): Promise<Span[]> {
@@ -70,8 +72,8 @@ async function spansWithWrites(history: History): Promise<Span[]> {
   if (!cluster.span || !hasTransactions(cluster.span, cluster)) return [];
   const losses = runsWhere(
     history.phases,
-    ({ quorum, states }) =>
-      quorum === 'no' && states.every(({ absence }) => absence?.outage.lostRole.role !== 'leading'),
+    ({ quorum, isPresumedStopped, states }) =>
+      (quorum === 'no' || isPresumedStopped) && states.every(({ absence }) => absence?.outage.lostRole.role !== 'leading'),
   );
   const pingMs = Math.max(...cluster.members.map((server) => server.pingMs));
   const spans: Span[] = [];
