@@ -198,6 +198,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.noteEntry,
     ourRequests.notesFormat,
     ourRequests.appendToNotes,
+    ourRequests.editSetting,
     bundleRequests.close,
     bundleRequests.isCollected,
     bundleRequests.stat,

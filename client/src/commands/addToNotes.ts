@@ -4,7 +4,7 @@ import { type NoteEntryParams, requests } from '#protocol';
 import { escapeLabel } from '../views/labels.ts';
 import type { Services } from '../services.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
-import { appendToNotes, nameOf } from './appendToNotes.ts';
+import { appendToNotes, nameOf, requestFormat } from './appendToNotes.ts';
 import { type LineArgument, lineOfArgument, requestLogLine } from './logLine.ts';
 
 const STATUS_MESSAGE_MS = 5_000;
@@ -14,7 +14,7 @@ export async function addToNotes(services: Services, argument: LineArgument): Pr
   const { server, notes } = services;
   const ranges = rangesOf(services, argument);
   const log = vscode.Uri.parse((await requestLogLine(services, argument)).uri);
-  let file = (await ifPresent(notes.file)) ?? (await chooseNotes(services, log));
+  let file = (await chosenNotes(services)) ?? (await chooseNotes(services, log));
   let comment = file && (await askForComment(file));
   while (comment === OTHER_FILE) {
     file = await chooseNotes(services, log);
@@ -31,13 +31,10 @@ export async function addToNotes(services: Services, argument: LineArgument): Pr
   );
 }
 
-/** Notes may have been renamed or deleted since they were chosen. */
-const ifPresent = async (file: vscode.Uri | undefined): Promise<vscode.Uri | undefined> =>
-  file &&
-  vscode.workspace.fs.stat(file).then(
-    () => file,
-    () => undefined,
-  );
+/** Returns the notes that the user chose, unless they have been renamed or deleted since. */
+async function chosenNotes({ server, notes: { file } }: Services): Promise<vscode.Uri | undefined> {
+  return file && (await requestFormat(server, file)).base64 !== undefined ? file : undefined;
+}
 
 /** Returns the selected lines of a log, or one line for each selected row of All Logs. */
 function rangesOf(services: Services, argument: LineArgument): NoteEntryParams['ranges'] {

@@ -10,6 +10,9 @@ const BYTE_ORDER_MARKS = ['efbbbf', 'fffe', 'feff'];
 
 export const nameOf = (file: vscode.Uri): string => vscode.workspace.asRelativePath(file);
 
+export const requestFormat = async (server: Services['server'], file: vscode.Uri): Promise<NotesFormat> =>
+  (await server.client()).sendRequest<NotesFormat>(requests.notesFormat, { notesUri: file.toString() });
+
 /**
  * Appends through the editor if the notes are open, so that it can be undone. They are saved unless they had
  * unsaved changes. Rejects with a message for the user.
@@ -17,10 +20,10 @@ export const nameOf = (file: vscode.Uri): string => vscode.workspace.asRelativeP
 export async function appendToNotes({ server }: Services, file: vscode.Uri, text: string): Promise<void> {
   const client = await server.client();
   const notesUri = file.toString();
-  const format = await client.sendRequest<NotesFormat>(requests.notesFormat, { notesUri });
+  const format = await requestFormat(server, file);
   if (format.isReadOnly) throw cannotWrite(file);
   const document = vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === notesUri);
-  if (document && (document.isDirty || (await savesSameBytes(document))))
+  if (document && (document.isDirty || (await savesSameBytes(document, format))))
     return appendInEditor(document, text);
   if (format.encoding === undefined)
     throw new Error(
@@ -45,12 +48,9 @@ const cannotWrite = (file: vscode.Uri): Error =>
   new Error(t('Cannot write {0}. Check its permissions, or choose another file.', nameOf(file)));
 
 /** Saving changes a file that the editor decoded wrongly, or that has mixed line ends. */
-async function savesSameBytes(document: vscode.TextDocument): Promise<boolean> {
+async function savesSameBytes(document: vscode.TextDocument, { base64 }: NotesFormat): Promise<boolean> {
   const saved = await vscode.workspace.encode(document.getText(), { encoding: document.encoding });
-  return vscode.workspace.fs.readFile(document.uri).then(
-    (bytes) => Buffer.compare(bytes, saved) === 0,
-    () => false,
-  );
+  return Buffer.from(saved).toString('base64') === base64;
 }
 
 async function appendInEditor(document: vscode.TextDocument, text: string): Promise<void> {

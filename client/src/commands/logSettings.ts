@@ -50,7 +50,7 @@ export async function changeLogSettings(
 }
 
 async function store(services: Services, changes: readonly Entries[]): Promise<void> {
-  for (const entries of changes) await storeEntries(entries);
+  for (const entries of changes) await storeEntries(services.server, entries);
   services.page.refreshFiles();
   await refreshCorrelation(services);
 }

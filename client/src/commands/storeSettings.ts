@@ -1,18 +1,14 @@
 // Writes single entries of our settings. VS Code's `update` rewrites a whole object, without the comments in it.
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { hasCommentsIn, withEntry } from './jsonEntries.ts';
+import { requests, type SettingsEdit } from '#protocol';
+import type { ServerProcess } from '../connection/languageClient.ts';
 
 /** Some entries of one setting, in the user's or the workspace's settings. A value of undefined removes its key. */
 export interface Entries {
   readonly name: string;
   readonly isGlobal: boolean;
   readonly values: Readonly<Record<string, unknown>>;
-}
-
-interface SettingsFile {
-  readonly uri: vscode.Uri;
-  readonly text: string;
 }
 
 /** How long VS Code may take to apply saved settings. */
@@ -27,36 +23,40 @@ export function storedEntries(
   return isGlobal ? stored?.globalValue : stored?.workspaceValue;
 }
 
-export async function storeEntries({ name, isGlobal, values }: Entries): Promise<void> {
+export async function storeEntries(server: ServerProcess, change: Entries): Promise<void> {
+  const { name, isGlobal, values } = change;
   const stored = storedEntries(name, isGlobal);
-  const isInWorkspaceFile = !isGlobal && vscode.workspace.workspaceFile !== undefined;
-  const path = [...(isInWorkspaceFile ? ['settings'] : []), `logLens.${name}`];
-  const file = stored && (await (isGlobal ? readUserSettings(name) : readWorkspaceSettings()));
-  if (file && hasCommentsIn(file.text, path)) return editEntries(file, path, values);
+  const file = stored && (isGlobal ? await locateUserSettings(name) : workspaceSettings());
+  if (file && (await editIfCommented(server, file, change))) return;
   const kept = Object.entries(stored ?? {}).filter(([key]) => !(key in values));
   const entries = [...kept, ...Object.entries(values).filter(([, value]) => value !== undefined)];
   const value = entries.length > 0 ? Object.fromEntries(entries) : undefined;
   await vscode.workspace.getConfiguration('logLens').update(name, value, isGlobal);
 }
 
-/** Writes the file itself, because an edit would open a tab, and format the file on saving. */
-async function editEntries(
-  { uri, text }: SettingsFile,
-  path: readonly string[],
-  values: Entries['values'],
-): Promise<void> {
-  if (vscode.workspace.textDocuments.some((document) => document.isDirty && document.uri.path === uri.path))
+/** Lets the engine write the file, because an edit would open a tab, and format the file on saving. */
+async function editIfCommented(
+  server: ServerProcess,
+  file: vscode.Uri,
+  { name, values }: Entries,
+): Promise<boolean> {
+  if (vscode.workspace.textDocuments.some(({ isDirty, uri }) => isDirty && uri.path === file.path))
     throw new Error(t('The settings have unsaved changes. Save them, and try again.'));
-  const changed = Object.entries(values).reduce(
-    (before, [key, value]) => withEntry(before, path, key, value),
-    text,
-  );
-  if (changed === text) return;
+  const edit: SettingsEdit = {
+    uri: file.toString(),
+    path: [...(file.path.endsWith('.code-workspace') ? ['settings'] : []), `logLens.${name}`],
+    entries: Object.entries(values).map(([key, value]) => ({ key, value })),
+  };
   const applied = nextChange();
-  await vscode.workspace.fs.writeFile(uri, Buffer.from(changed)).then(undefined, () => {
-    throw new Error(t('Cannot write {0}. Check its permissions.', vscode.workspace.asRelativePath(uri)));
-  });
-  await applied;
+  const isEdited = await (
+    await server.client()
+  )
+    .sendRequest<boolean>(requests.editSetting, edit)
+    .catch(() => {
+      throw new Error(t('Cannot write {0}. Check its permissions.', vscode.workspace.asRelativePath(file)));
+    });
+  if (isEdited) await applied;
+  return isEdited;
 }
 
 function nextChange(): Promise<void> {
@@ -71,37 +71,43 @@ function nextChange(): Promise<void> {
   });
 }
 
-/** Undefined if it cannot be read, like that of an untitled workspace. */
-const read = async (uri: vscode.Uri | undefined): Promise<SettingsFile | undefined> =>
-  uri &&
-  vscode.workspace.fs.readFile(uri).then(
-    (bytes) => ({ uri, text: Buffer.from(bytes).toString() }),
-    () => undefined,
-  );
-
-function readWorkspaceSettings(): Promise<SettingsFile | undefined> {
+function workspaceSettings(): vscode.Uri | undefined {
   const { workspaceFile, workspaceFolders: [folder] = [] } = vscode.workspace;
-  return read(workspaceFile ?? (folder && vscode.Uri.joinPath(folder.uri, '.vscode', 'settings.json')));
+  return workspaceFile ?? (folder && vscode.Uri.joinPath(folder.uri, '.vscode', 'settings.json'));
 }
 
-/** Reads the user's settings that have a setting: the local ones, or else those of the remote machine. */
-async function readUserSettings(name: string): Promise<SettingsFile | undefined> {
-  const local = await read(await locateBy('workbench.action.openSettingsJson'));
-  if (!vscode.env.remoteName || local?.text.includes(`"logLens.${name}"`)) return local;
-  return read(await locateBy('workbench.action.openRemoteSettingsFile'));
+/** The files on the engine's machine, by the setting that they have. */
+const userFiles = new Map<string, vscode.Uri>();
+
+/** Locates the user's settings that have a setting: the local ones, or else those of the remote machine. */
+async function locateUserSettings(name: string): Promise<vscode.Uri | undefined> {
+  if (userFiles.has(name)) return userFiles.get(name);
+  const isRemote = vscode.env.remoteName !== undefined;
+  const key = `"logLens.${name}"`;
+  const local = await showBriefly('workbench.action.openSettingsJson');
+  const setting = local?.text.split(key)[1]?.split('}')[0];
+  const file =
+    isRemote && setting === undefined ? await showBriefly('workbench.action.openRemoteSettingsFile') : local;
+  if (!file) return undefined;
+  if (isRemote && file.uri.scheme !== 'file') {
+    // The engine cannot reach the desktop's file.
+    if (!/\s\/[/*]/.test(setting ?? '')) return undefined;
+    throw new Error(t('{0} has comments in your user settings. Edit it there, or open a folder first.', key));
+  }
+  userFiles.set(name, file.uri.with({ scheme: 'file' }));
+  return userFiles.get(name);
 }
 
-const filesByCommand = new Map<string, vscode.Uri>();
-
-/** No API locates the user's settings. So the command that shows them is run once, and its tab is closed again. */
-async function locateBy(command: string): Promise<vscode.Uri | undefined> {
-  if (filesByCommand.has(command)) return filesByCommand.get(command);
+/** No API locates the user's settings. So the command that shows them is run, and its tab is closed again. */
+async function showBriefly(command: string): Promise<{ uri: vscode.Uri; text: string } | undefined> {
   const { tabGroups } = vscode.window;
   const earlier = tabGroups.all.flatMap(({ tabs }) => tabs);
   await vscode.commands.executeCommand(command);
   const tab = tabGroups.activeTabGroup.activeTab;
   if (!(tab?.input instanceof vscode.TabInputText)) return undefined;
-  filesByCommand.set(command, tab.input.uri);
+  const { uri } = tab.input;
+  const text =
+    vscode.workspace.textDocuments.find((document) => document.uri.path === uri.path)?.getText() ?? '';
   if (!earlier.includes(tab)) await tabGroups.close(tab);
-  return tab.input.uri;
+  return { uri, text };
 }

@@ -82,6 +82,7 @@ export async function formatOfNotes(uri: string): Promise<NotesFormat> {
   const encoding = encodingOf(bytes);
   return {
     encoding,
+    base64: stats && bytes.toString('base64'),
     lineEnd: new TextDecoder(encoding).decode(bytes).includes('\r\n') ? '\r\n' : '\n',
     // Root may write to any file, also to one that its owner has protected.
     isReadOnly: stats !== undefined && (isDenied || (stats.mode & WRITE_PERMISSIONS) === 0),

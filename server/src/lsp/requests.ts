@@ -15,6 +15,7 @@ import { editorPage } from '../features/page/editorPage.ts';
 import { cutSlice, findFromSlice } from '../features/slices/slice.ts';
 import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
 import { timelineLine } from '../features/timeline/timeline.ts';
+import { editCommentedSetting } from '../files/settingsFile.ts';
 import {
   type BundleParams,
   type BundleReadParams,
@@ -30,6 +31,7 @@ import {
   type SliceStateParams,
   type TimelineLineParams,
   type UpdateOptions,
+  type SettingsEdit,
 } from '../protocol/index.ts';
 import type { PageParams } from '../protocol/page.ts';
 import type { Handler } from './context.ts';
@@ -185,6 +187,7 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.noteEntry]: renewing(writeNote),
   [customRequests.notesFormat]: request(readNotesFormat),
   [customRequests.appendToNotes]: request(appendNote),
+  [customRequests.editSetting]: request((_, params: SettingsEdit) => editCommentedSetting(params)),
   [customRequests.timeline]: charged(readTimeline),
   [customRequests.charts]: charged(readCharts),
   [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>

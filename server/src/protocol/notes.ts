@@ -30,6 +30,8 @@ export interface NotesAddition {
 export interface NotesFormat {
   /** As `TextDecoder` names it. Absent if it is unknown. */
   encoding?: string | undefined;
+  /** Its bytes. Absent if there is no such file. */
+  base64?: string | undefined;
   lineEnd: string;
   isReadOnly: boolean;
 }

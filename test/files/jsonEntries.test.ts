@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { parse, type ParseError } from 'jsonc-parser/lib/esm/main.js';
-import { hasCommentsIn, withEntry } from '../../client/src/commands/jsonEntries.ts';
+import { hasCommentsIn, withEntry } from '../../server/src/files/jsonEntries.ts';
 
 const PATH = ['logLens.zones'];
 const settings = (zones: string): string => `{\n  // Ours\n  "logLens.zones": ${zones},\n  "a": 1\n}\n`;
