@@ -64,9 +64,11 @@ function lastHeardFrom(term: ServerOutage, follower: ServerOutage, cluster: Clus
   const report = peerReportOf(follower);
   if (report) return report.how === 'silence' && report.reporter === term.server ? follower.from : undefined;
   const { leader, lost } = leaderLinkOf(follower, cluster);
-  const hasTimedOut = lost?.category === 'leader-silence' && silentSince(follower, cluster) !== undefined;
-  if (leader !== term.server || !hasTimedOut || follower.from < term.lostRole.from) return undefined;
-  return shift(follower.from, -timeoutAt(follower.server, follower.from));
+  const since = silentSince(follower, cluster);
+  if (leader !== term.server || since === undefined || follower.from < term.lostRole.from) return undefined;
+  // Otherwise it was the leader that timed out.
+  const hasTimedOut = lost?.category === 'leader-silence';
+  return hasTimedOut ? shift(follower.from, -timeoutAt(follower.server, follower.from)) : instant(since);
 }
 
 /**
