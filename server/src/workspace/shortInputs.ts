@@ -3,6 +3,7 @@ import { isLog, type LogFile, type Unusable } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { fileOf } from '../files/partAt.ts';
 import { openLogText } from '../files/recogniseLog.ts';
+import { withoutDescriptions } from '../files/reportedStates.ts';
 import { cached } from '../log/cached.ts';
 import type { LooseText, TextLine } from '../log/looseRecord.ts';
 import { Snapshot } from './snapshot.ts';
@@ -50,7 +51,9 @@ const contentOf = cached(async (file: LogFile | Unusable, { bundles }: Snapshot)
     notesText ?? file.unsavedText ?? (await readNotes(file.uri, bundles, MAX_BYTES).catch(() => undefined));
   if (!text || (!notesText && (text.length > MAX_BYTES || text.includes('\0\0') || text.startsWith('#!'))))
     return undefined;
-  const { records, outputs } = await readLooseText(text);
+  // Any of these lines may be quoted in an answer.
+  const shareable = await withoutDescriptions(text.split('\n'));
+  const { records, outputs } = await readLooseText(shareable.join('\n'));
   // The rules have read a file that is console output as a whole.
   return { text, records, outputs: !isLog(file) && file.attachment ? [] : outputs };
 });
