@@ -41,8 +41,12 @@ export default async (open) => {
   await workbench.screenshot('hover-thread');
   await workbench.press('Escape');
   const [address] = /10[.\d]+:\d+ \*/.exec(await workbench.lineText(goodbye.line)) ?? [];
-  const addressHover = await workbench.hoverText(goodbye.line, address, /\d+ \(ephemeral port\)/);
-  assert.match(addressHover, /a learner of this leader/);
+  const addressHover = await workbench.hoverText(
+    goodbye.line,
+    address,
+    /Server 8's connection to the leader/,
+  );
+  assert.match(addressHover, /server 9 timed out at 14:17:48.*server 8 lost the connection/);
   await workbench.waitUntilStill();
   await workbench.screenshot('hover-address');
   await workbench.press('Escape');
