@@ -73,7 +73,8 @@ async function spansWithWrites(history: History): Promise<Span[]> {
   const losses = runsWhere(
     history.phases,
     ({ quorum, isPresumedStopped, states }) =>
-      (quorum === 'no' || isPresumedStopped) && states.every(({ absence }) => absence?.outage.lostRole.role !== 'leading'),
+      (quorum === 'no' || isPresumedStopped) &&
+      states.every(({ absence }) => absence?.outage.lostRole.role !== 'leading'),
   );
   const pingMs = Math.max(...cluster.members.map((server) => server.pingMs));
   const spans: Span[] = [];
