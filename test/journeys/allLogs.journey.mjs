@@ -62,7 +62,7 @@ async function openFromIncident(workbench, step) {
     Boolean,
     'the page of the incident',
   );
-  await workbench.webview().getByRole('link', { name: step }).click();
+  await workbench.followLink(workbench.webview().getByRole('link', { name: step }));
   await waitForCursorOn(workbench, '10:02:11.250');
   for (const text of [TRIGGER, 'Read timed out'])
     await eventually(() => workbench.isReadable(text, 0), Boolean, `"${text}" in view`);

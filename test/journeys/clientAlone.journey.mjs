@@ -18,7 +18,7 @@ export default async (open) => {
     fs.renameSync(path.join(folder, 'server.log'), path.join(folder, ROTATED));
     const workbench = await open({ folder, openFile: ROTATED, line: SESSION_LINE });
     await workbench.waitForLanguageMode('Log');
-    assert.match(await workbench.hoverText(SESSION_LINE, '0x2000'), /myid\s+0x02/);
+    assert.match(await workbench.hoverText(SESSION_LINE, '0x2000', /myid/), /myid\s+0x02/);
     await checkGroups(workbench);
 
     await workbench.openFile(ROTATED, SESSION_LINE);
@@ -56,7 +56,7 @@ async function checkGroups(workbench) {
     'the finding',
   );
   await workbench.clickTreeRow('Incidents', finding.label);
-  await workbench.webview().getByRole('link', { name: ROTATED }).last().click();
+  await workbench.followLink(workbench.webview().getByRole('link', { name: ROTATED }).last());
   await waitForTab(ROTATED);
 
   // The second jump reuses the rows of the first.

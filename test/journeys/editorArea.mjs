@@ -82,7 +82,10 @@ export function editorArea(page, input) {
           'a hover',
           2_000,
         ).catch(() => '');
-        if (content) return content.replaceAll('\u00a0', ' ');
+        // The compact view may have moved another text under the mouse meanwhile.
+        const point = (await findLine(lineNumber, text))?.textPoint;
+        const hasMoved = point && (point.x !== x || point.y !== y);
+        if (content && !hasMoved) return content.replaceAll('\u00a0', ' ');
       }
       throw new Error(`No hover over ${JSON.stringify(text)} in line ${lineNumber} matches ${containing}`);
     },

@@ -41,7 +41,7 @@ async function checkFilesPage(workbench) {
 
   await workbench.clickTreeRow('Incidents', 'Files');
   await waitForRows(/assumed/, 4);
-  await workbench.webview().getByRole('link', { name: 'Set Several Clocks…' }).click();
+  await workbench.followLink(workbench.webview().getByRole('link', { name: 'Set Several Clocks…' }));
   await waitForPick('Set the Clock of a Log');
   await page.keyboard.type('/syslog');
   await eventually(workbench.pickItems, (items) => items.length === 2, 'the syslogs');
@@ -61,7 +61,7 @@ async function checkFilesPage(workbench) {
   await workbench.clickNotificationButton('Undo');
   await waitForRows(/assumed/, 4);
 
-  await rows('zk2/syslog').getByRole('link', { name: '2', exact: true }).click();
+  await workbench.followLink(rows('zk2/syslog').getByRole('link', { name: '2', exact: true }));
   await waitForPick('Server of syslog');
   await workbench.choosePickItem('server 1');
   await rows('zk2/syslog').getByTitle('zk1: assigned by you').waitFor();

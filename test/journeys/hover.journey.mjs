@@ -89,7 +89,7 @@ async function checkSampleHovers(workbench) {
   await page.locator('.monaco-hover').getByText('History').click();
   await workbench.webview().getByText('expired by server 9').first().waitFor();
   await workbench.screenshot('session-history');
-  await workbench.webview().getByRole('link', { name: 'gc.log.0.current' }).first().click();
+  await workbench.followLink(workbench.webview().getByRole('link', { name: 'gc.log.0.current' }).first());
   const pause = event('first.fullGc');
   await eventually(workbench.cursorPosition, ({ line }) => line === pause.line, 'the line of the pause');
 

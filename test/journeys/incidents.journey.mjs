@@ -66,9 +66,11 @@ export default async (open) => {
     (value) => value.endsWith('incidents.html'),
     'the name of the whole report',
   );
+  await workbench.waitUntilStill();
   await workbench.press('Escape');
+  await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
 
-  await incidentPage.getByRole('link', { name: 'gc.log.0.current' }).first().click();
+  await workbench.followLink(incidentPage.getByRole('link', { name: 'gc.log.0.current' }).first());
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('gc.log.0.current'), 'the GC log');
   assert.equal((await workbench.visibleEditors()).length, 2);
   await workbench.screenshot('incident-page-with-log');
@@ -84,7 +86,9 @@ export default async (open) => {
   await incidentPage.getByRole('heading', { name: 'Server 8 paused for 12.9 s', level: 1 }).waitFor();
   // The rows that decide nothing are folded.
   await incidentPage.locator('summary', { hasText: 'All evidence' }).click();
-  await incidentPage.locator('details .story tr', { hasText: 'server 8 rejoined' }).getByRole('link').click();
+  await workbench.followLink(
+    incidentPage.locator('details .story tr', { hasText: 'server 8 rejoined' }).getByRole('link'),
+  );
   await eventually(workbench.activeTab, (tab) => tab?.name.startsWith('zookeeper.log'), 'the server log');
 
   const secondIncidentRow = page.locator('.monaco-list-row', { hasText: loss.label });
@@ -113,7 +117,7 @@ export default async (open) => {
   // A counted row opens its lines.
   await workbench.clickTreeRow('Incidents', 'Summary');
   await workbench.webview().locator('summary', { hasText: 'Log lines' }).click();
-  await workbench.webview().getByRole('link', { name: 'Link to a follower timed out' }).click();
+  await workbench.followLink(workbench.webview().getByRole('link', { name: 'Link to a follower timed out' }));
   await eventually(workbench.activeTab, (tab) => tab?.name === 'All Logs', 'All Logs');
   await eventually(
     async () => workbench.lineText((await workbench.cursorPosition()).line),

@@ -33,7 +33,7 @@ export async function checkStoriesFit(workbench, name) {
     const advice = webview.locator('h2:text-is("What to do") + table');
     await assertInView(advice.locator('li, td:not(:has(li))').first(), `the first step of ${label}`);
   }
-  await lastRow.getByRole('link').click();
+  await workbench.followLink(lastRow.getByRole('link'));
   await eventually(workbench.visibleEditors, ({ length }) => length === 2, 'the log below the page');
   await eventually(
     () => lastRow.evaluate((row) => row.ownerDocument.defaultView.innerHeight).catch(() => Infinity),

@@ -12,6 +12,8 @@ const EMPTY_SPOT = { x: 24, y: 500 };
  * @property {boolean | undefined} expanded undefined for a row without children
  */
 
+const WEBVIEW_FOCUS_POLL_MS = 250;
+
 /**
  * Reads and operates the parts around the editor: views, notifications, menus, status bar, webviews.
  * @param {import('playwright-core').Page} page
@@ -159,6 +161,13 @@ export function workbenchParts(page, input) {
 
     /** @returns {import('playwright-core').FrameLocator} the content of the first webview */
     webview: () => page.frameLocator('iframe.webview.ready').first().frameLocator('iframe#active-frame'),
+
+    /**
+     * Clicks a link of a webview that opens another editor. VS Code polls a webview's focus, and a late notice
+     * would take the focus back from that editor, so the button is held until the poll has passed.
+     * @param {import('playwright-core').Locator} link
+     */
+    followLink: (link) => link.click({ delay: 2 * WEBVIEW_FOCUS_POLL_MS }),
   };
 }
 
