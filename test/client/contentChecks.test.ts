@@ -2,12 +2,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import {
-  hasKnownKeywords,
-  hasOnlyGcLines,
-  hasPastedLines,
-  quotesLogs,
-} from '../../client/src/detection/contentChecks.ts';
+import { hasKnownKeywords, hasPastedLines, quotesLogs } from '../../client/src/detection/contentChecks.ts';
 import { detect, HEAD_BYTES, headOf } from '../../server/src/formats/detect.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
@@ -76,13 +71,6 @@ describe('the quick content check that decides whether to start the language ser
     }
     assert.equal(hasPastedLines('WARN Session 0x0 for server null, unexpected error', true), true);
     assert.equal(hasPastedLines('Session 0x1000a2b3c4d0001 expired', false), true);
-  });
-
-  it('tells a GC log from a server’s output that has GC lines', () => {
-    const gcLine = '[12.300s][info][gc] GC(7) Pause Full (Allocation Failure) 900M->880M(1024M) 9100.2ms';
-    assert.equal(hasOnlyGcLines(gcLine), true);
-    assert.equal(hasOnlyGcLines(`${gcLine}\n2026-03-02 10:00:00,120 [myid:1] - INFO  LOOKING`), false);
-    assert.equal(hasOnlyGcLines('Buy milk'), false);
   });
 
   it('accepts notes that quote a log line or an id, wherever it stands', () => {

@@ -10,6 +10,7 @@ import { readPanes } from './panes.mjs';
 
 export const name = 'Is not noticed in a project without ZooKeeper, and opens archives of its logs';
 
+const WEB_PROJECT = path.join(import.meta.dirname, '../fixtures/web-project');
 const textFiles = ['snapshot.100000000', 'version-2/log.1', 'version-2/snapshot.123', 'gc.log'];
 
 /** Our default `editor.foldingImportsByDefault` for logs must fold neither its frames nor its imports. */
@@ -67,6 +68,8 @@ export default async (open) => {
       await workbench.press('Control+Alt+k');
     }
 
+    await leavesWebProjectAlone(workbench);
+
     for (const file of textFiles) {
       await workbench.openFile(file);
       await eventually(
@@ -85,7 +88,6 @@ export default async (open) => {
       .evaluateAll((items) => items.map((item) => item.ariaLabel).join());
     assert.doesNotMatch(languageStatus, /\blog\b/i);
     assert.deepEqual(await workbench.notifications(), []);
-    // The icon appears as soon as the server is started.
     assert.equal(await ourIcon.count(), 0);
     await workbench.screenshot('foreign-files');
 
@@ -133,7 +135,26 @@ export default async (open) => {
   }
 };
 
+/** These files have words that ZooKeeper writes too, so the language server is asked about some of them. */
+async function leavesWebProjectAlone(workbench) {
+  for (const file of ['postgresql.log', 'service.ini', 'etcd.log', 'README.md', 'django.log', 'spring.log']) {
+    await workbench.openFile(file);
+    await workbench.press('Control+Alt+k');
+  }
+  const [, line] = fs.readFileSync(path.join(WEB_PROJECT, 'spring.log'), 'utf8').split('\n');
+  await assertThroughout(5_000, async () => assert.equal(await workbench.drawnLine(2), line));
+  await workbench.press('Control+Alt+k');
+  await workbench.rightClickLineNumber(2);
+  // VS Code opens no menu without items.
+  await assertThroughout(1_000, async () =>
+    assert.equal(await workbench.page.getByRole('menuitem', { name: 'Correlate' }).count(), 0),
+  );
+  await workbench.press('Escape');
+  await workbench.screenshot('web-project');
+}
+
 async function writeFolder(folder) {
+  fs.cpSync(WEB_PROJECT, folder, { recursive: true });
   fs.mkdirSync(path.join(folder, 'version-2'));
   for (const file of textFiles) fs.writeFileSync(path.join(folder, file), `Notes in ${file}\n`);
   const others = {

@@ -21,8 +21,10 @@ it("a decimal session id in an application's log has a hover and references", as
     await client.open(uri, text);
     assert.match((await client.hover(uri, 0, 45)) ?? '', new RegExp(`Session ${FIRST_SESSION}`));
     assert.equal(await client.hover(uri, 1, 45), undefined);
-    const isClientText = (line: string): Promise<boolean> =>
-      client.connection.sendRequest('logLens/clientText', { texts: [line] });
+    const isClientText = async (line: string): Promise<boolean> => {
+      const params = { uri, languageId: 'log', text: line };
+      return (await client.connection.sendRequest('logLens/subject', params)) === 'zookeeper';
+    };
     assert.equal(await isClientText('10:01:00 WARNING: Connection dropped: socket connection broken'), true);
     assert.equal(await isClientText('10:01:00 INFO Session has expired for user 7'), false);
     assert.equal(await isClientText('10:01:00 WARN Session 0x1000a2b3c4d0001 expired for user 7'), false);

@@ -191,7 +191,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     'textDocument/implementation',
     'textDocument/semanticTokens/full',
     'textDocument/semanticTokens/range',
-    ourRequests.clientText,
+    ourRequests.subject,
     ourRequests.slice,
     ourRequests.find,
     ourRequests.recordText,

@@ -9,7 +9,7 @@ import {
 } from '#protocol';
 import { OPEN_AROUND } from '../commands/ids.ts';
 import { countText, escapeNotification } from '../views/labels.ts';
-import { isHandledLog, isNotes, type ServerProcess } from '../connection/languageClient.ts';
+import type { ServerProcess } from '../connection/languageClient.ts';
 import { opensAsSlice } from '../detection/largeFiles.ts';
 import { SAMPLES } from './samples.ts';
 import { withProgress } from '../connection/serverRequests.ts';
@@ -42,9 +42,6 @@ export class BundleView implements vscode.Disposable {
   readonly #view: vscode.TreeView<BundleItem>;
   readonly #listeners: vscode.Disposable;
   #roots: readonly Extract<BundleItem, { kind: 'root' }>[] = [];
-  /** True while the language server runs only to check archives that were clicked. */
-  #isServerTemporary = false;
-  #pendingChecks = 0;
 
   constructor(server: ServerProcess, state: vscode.Memento, dist: vscode.Uri) {
     this.#server = server;
@@ -90,44 +87,29 @@ export class BundleView implements vscode.Disposable {
     return opened;
   }
 
-  /**
-   * Opens an archive only if it contains logs.
-   *
-   * If it has none, and the language server was started only for this check, the server is stopped again. A
-   * `problem` is returned only if Log Lens was already in use.
-   */
+  /** Opens an archive only if it contains logs. A `problem` is returned only if Log Lens is in use. */
   async openIfHasLogs(
     file: vscode.Uri,
     token: vscode.CancellationToken,
   ): Promise<{ readonly isOpened: boolean; readonly problem?: string }> {
     const params: BundleParams = { uri: file.toString() };
-    this.#isServerTemporary ||= !this.#server.started;
-    this.#pendingChecks++;
     let problem: string;
     try {
-      const client = await this.#server.client();
-      const opened = await client.sendRequest<OpenedBundle>(bundleRequests.open, params, token);
+      const opened = await this.#server.askUnnoticed(async (client) => {
+        const bundle = await client.sendRequest<OpenedBundle>(bundleRequests.open, params, token);
+        if (bundle.logs === 0 && !this.isOpen(file)) await client.sendRequest(bundleRequests.close, params);
+        return bundle;
+      });
       if (opened.logs > 0) {
         await this.#setRoot(params.uri, opened);
         await this.#reveal(opened);
         return { isOpened: true };
       }
-      if (!this.#roots.some((root) => root.file === params.uri))
-        await client.sendRequest(bundleRequests.close, params);
       problem = noLogsText(opened);
     } catch (error) {
       problem = error instanceof Error ? error.message : String(error);
-    } finally {
-      this.#pendingChecks--;
-      if (this.#roots.length > 0 || vscode.workspace.textDocuments.some(needsServer))
-        this.#isServerTemporary = false;
     }
-    if (!this.#isServerTemporary) return { isOpened: false, problem };
-    if (this.#pendingChecks === 0) {
-      this.#isServerTemporary = false;
-      this.#server.stop().catch(() => undefined);
-    }
-    return { isOpened: false };
+    return this.#server.started ? { isOpened: false, problem } : { isOpened: false };
   }
 
   /** Whether a file inside an archive exists and can be read. */
@@ -233,8 +215,6 @@ const unfinishedNote = (): BundleItem => ({
   kind: 'note',
   text: t('Captures and tcpmon data are not listed yet'),
 });
-
-const needsServer = (document: vscode.TextDocument): boolean => isHandledLog(document) || isNotes(document);
 
 const noLogsText = ({ name, notes }: OpenedBundle): string =>
   [t('No supported log was found in {0}.', name), ...notes.slice(0, 1)].join(' ');

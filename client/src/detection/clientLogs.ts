@@ -3,6 +3,7 @@ import { type InventoryAnswer, type LogDisplayInfo, requests } from '#protocol';
 import { hasClientLines, hasLogLines, hasPastedLines } from './contentChecks.ts';
 import { isHandledLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
+import type { Presence } from './presence.ts';
 import { MERGED_SCHEME } from '../views/allLogs/view.ts';
 
 /** The languages that VS Code gives an application's log. */
@@ -14,13 +15,6 @@ const SCROLL_DELAY_MS = 200;
 /** Shorter insertions are assumed to be typed. */
 const MIN_PASTE_CHARACTERS = 16;
 const MAX_VISIBLE_CHARACTERS = 64 * 1024;
-
-/** Asks the server whether some texts have a client's lines. It never starts the server. */
-export const isClientTextForServer = async (
-  server: ServerProcess,
-  texts: readonly string[],
-): Promise<boolean> =>
-  texts.length > 0 && (await server.requestIfRunning<boolean>(requests.clientText, { texts })) === true;
 
 /** Whether a file is the log of a program other than ZooKeeper. Never starts the server. */
 export async function isOtherProgramLog(
@@ -41,10 +35,10 @@ export const isBesideServerLogs = async (server: ServerProcess): Promise<boolean
 
 /**
  * Enables hover and references in an application's log or pasted text that has ZooKeeper client lines. It
- * checks the visible lines, and the start and end of the document. Only a few keywords start the server. Once it
- * runs, it is asked, because it knows each program's messages. Beside server logs, every log is enabled.
+ * checks the visible lines, and the start and end of the document. The server decides. Until it has found
+ * ZooKeeper, it is asked only about texts with one of a few keywords. Beside server logs, every log is enabled.
  */
-export function watchClientLogs(server: ServerProcess): vscode.Disposable {
+export function watchClientLogs(server: ServerProcess, presence: Presence): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
   const check = (editor: vscode.TextEditor | undefined, checkEnds: boolean): void => {
     if (!editor) return;
@@ -57,19 +51,23 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
     )
       return;
     if (server.isEnabledIn(document)) return;
-    const visibleTexts = visibleRanges.map((range) =>
-      document.getText(range).slice(0, MAX_VISIBLE_CHARACTERS),
-    );
-    const ends = checkEnds ? startAndEndText(document) : '';
-    const texts = [...visibleTexts, ends];
+    const text = checkEnds ? startAndEndText(document) : '';
+    const visibleText = visibleRanges
+      .map((range) => document.getText(range).slice(0, MAX_VISIBLE_CHARACTERS))
+      .join('\n');
+    const mayBeClient = (part: string): boolean =>
+      hasClientLines(part) || (presence.isShown && (document.isUntitled ? part !== '' : hasLogLines(part)));
+    const findsClient = async (): Promise<boolean> => {
+      const asksEnds = mayBeClient(text) || hasPastedLines(text, !document.isUntitled);
+      if (asksEnds && (await presence.subjectOf(document)) === 'zookeeper') return true;
+      const asksVisible = !text.includes(visibleText) && mayBeClient(visibleText);
+      return asksVisible && (await presence.subjectOfPart(document, visibleText)) === 'zookeeper';
+    };
     const enable = async (): Promise<void> => {
-      const isClient =
-        texts.some(hasClientLines) ||
-        hasPastedLines(ends, !document.isUntitled) ||
-        (await isClientTextForServer(server, document.isUntitled ? texts : texts.filter(hasLogLines)));
       const isEnabled =
-        isClient ||
+        (await findsClient()) ||
         (checkEnds &&
+          presence.isShown &&
           document.languageId === 'log' &&
           (await isOtherProgramLog(server, document)) &&
           (await isBesideServerLogs(server)));
@@ -85,6 +83,7 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
       vscode.window.visibleTextEditors.find((editor) => editor.document === document),
       true,
     );
+  const checkVisible = (): void => vscode.window.visibleTextEditors.forEach((editor) => check(editor, true));
   check(vscode.window.activeTextEditor, true);
   return vscode.Disposable.from(
     vscode.window.onDidChangeActiveTextEditor((editor) => check(editor, true)),
@@ -92,9 +91,8 @@ export function watchClientLogs(server: ServerProcess): vscode.Disposable {
       clearTimeout(timer);
       timer = setTimeout(() => check(textEditor, false), SCROLL_DELAY_MS);
     }),
-    server.onDidSyncDocuments(() =>
-      vscode.window.visibleTextEditors.forEach((editor) => check(editor, true)),
-    ),
+    server.onDidSyncDocuments(checkVisible),
+    presence.onDidAppear(checkVisible),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument(checkIfVisible),
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {

@@ -1,4 +1,4 @@
-// Cheap checks on a text, which decide whether it is worth starting the language server.
+// Cheap checks on a text, which decide whether it is worth asking the language server. They show nothing.
 
 import { quotesIds } from '#protocol';
 
@@ -7,29 +7,25 @@ const LOG_LINE =
   /(?:^|\D)\d\d:\d\d:\d\d(?!\d)|^\uFEFF?(?:\d+[.,]\d{3}: |\[\d+(?:[.,]\d+)?(?:s|ms|ns)\]|\[\S{0,100}\]\[|\[(?:Full )?GC|(?:tcp|nic|net),|\{"|\p{Cc}\[)/mu;
 
 const ZOOKEEPER =
-  /\[myid|zookeeper\.server|o\.a\.z\.|QuorumPeer|QuorumCnx|ZooKeeperServer|ServerCnxn|Learner(?:Handler|@)|(?:Leader|Follower)@\d|FastLeaderElection|FileTxn|SessionTracker|AuditLogger|Server environment:|\b(?:LOOKING|FOLLOWING|LEADING)\b|when following the leader|\*{7} GOODBYE|(?:zxid|sessionid):? ?0x|(?:Expiring|Established|Invalid|renew|closeSession request for) session 0x/;
+  /\[myid|zookeeper\.server|o\.a\.z\.|QuorumPeer|QuorumCnx|ZooKeeperServer|ServerCnxn|Learner(?:Handler|@)|(?:Leader|Follower)@\d|FastLeaderElection|FileTxn|SessionTracker|AuditLogger|Server environment:|(?:[\]:-] |\t)(?:LOOKING|FOLLOWING|LEADING)\b|when following the leader|\*{7} GOODBYE|(?:zxid|sessionid):? ?0x|(?:Expiring|Established|Invalid|renew|closeSession request for) session 0x/;
 const GC =
   /\[(?:Full )?GC[ \]]|\]\[gc[ ,\]]|GC\(\d+\) |^(?:CommandLine flags: -|Using (?:G1|Serial|Parallel)\b)|\[safepoint *\]|application threads were stopped/m;
 const TCPMON =
-  /\btype=(?:tcp|nic|net)\b|^\uFEFF?(?:tcp|nic|net),(?:\w+=[^\s,]*,){0,9}(?:Hostname|hostname|LocalAddr)=|tcpmon[-/]/m;
+  /\btype=(?:tcp|nic|net)[ ,]|^\uFEFF?(?:tcp|nic|net),(?:\w+=[^\s,]*,){0,9}(?:Hostname|hostname|LocalAddr)=|tcpmon[-/]/m;
 
 /** Whether a text might be a log of any program. */
 export const hasLogLines = (text: string): boolean => LOG_LINE.test(text);
 
-/** Whether a text has words that only ZooKeeper, a JVM's garbage collector or tcpmon write. */
+/** Whether a text has words that ZooKeeper, a JVM's garbage collector or tcpmon write. */
 export const hasKnownKeywords = (text: string): boolean =>
   GC.test(text) || TCPMON.test(text) || (ZOOKEEPER.test(text) && hasLogLines(text));
-
-/** Whether a text has lines of a JVM's garbage collector, and no word of ZooKeeper, its clients or tcpmon. */
-export const hasOnlyGcLines = (text: string): boolean =>
-  GC.test(text) && ![ZOOKEEPER, CLIENT, TCPMON].some((pattern) => pattern.test(text));
 
 /** Whether JSON or a table might hold the lines of a server log. */
 export const hasExportedLines = (text: string): boolean =>
   ZOOKEEPER.test(text) && /\d\d:\d\d:\d\d|\b1\d{12}/.test(text) && /\b(?:ERROR|WARN|INFO)\b/.test(text);
 
 const CLIENT =
-  /ClientCnxn|org\.apache\.curator|kazoo\.client|:ZOO_[A-Z]{4,5}@|uthenticated: id=\d|ZooKeeperClient|to ZooKeeper at |from ZooKeeper, aborting|have not heard from server in|ession establishment complete/;
+  /Zoo[Kk]eeper|ClientCnxn|org\.apache\.curator|kazoo\.client|, use_ssl: |:ZOO_[A-Z]{4,5}@|uthenticated: id=\d|Coordination(?:::| error)|ActiveStandbyElector|-zk-session|zookeeper\.connect|have not heard from server in|ession establishment complete/;
 
 /** Whether a text might be an application's log with lines of a ZooKeeper client. */
 export const hasClientLines = (text: string): boolean => CLIENT.test(text) && hasLogLines(text);
@@ -39,7 +35,7 @@ const MAX_PASTE_CHARACTERS = 64 * 1024;
 const STACK_TRACE =
   /^.{0,80}?(?:\bat |Caused by: |^)org\.apache\.(?:zookeeper|curator)\.[\w.$]{1,200}(?:Exception\b|\(\w{1,80}\.java:\d)/m;
 const MESSAGE =
-  /[Ss]ession:? 0x[\da-f]{1,16}(?: for ser?ver| closed$| has expired$|, timeout of| with negotiated)|KeeperErrorCode|fsync-ing the|Cannot open channel to|Opening socket connection to server|Notification time out|, exiting abnormally|Too many connections from|election bind port|kazoo\.exceptions|Connection broken for id|Have smaller server identifier|Refusing session(?: request|\(0x)|Unable to load database|Session has expired/m;
+  /[Ss]ession:? 0x[\da-f]{1,16}(?: for ser?ver| closed$| has expired$|, timeout of| with negotiated)|KeeperErrorCode|fsync-ing the|Cannot open channel to|Opening socket connection to server|Notification time out|, exiting abnormally|Too many connections from|election bind port|kazoo\.exceptions|Connection broken for id|Have smaller server identifier|Refusing session(?: request|\(0x)|Unable to load database/m;
 /** Other programs have sessions too, so an id counts only in what the user has pasted. */
 const SESSION_ID = /[Ss]ession(?: ?id)?[ :=]{1,3}0x[\da-f]/;
 const LINE_WITH_LEVEL = /^.{0,80}?\b(?:ERROR|WARN|INFO)\b.*/gm;

@@ -4,18 +4,27 @@ import { type RecogniseAnswer, requests } from '#protocol';
 import { escapeNotification } from '../views/labels.ts';
 import { mayBeExport, type ServerProcess } from '../connection/languageClient.ts';
 import { openLine } from '../navigation/openAt.ts';
+import type { Presence } from './presence.ts';
 import { recogniseParamsOf } from './recogniseContent.ts';
 import type { Slices } from '../documents/slices.ts';
 
 /** Offers the converted log when a JSON or CSV export is first shown. */
-export function offerConvertedLogs(server: ServerProcess, slices: Slices): vscode.Disposable {
+export function offerConvertedLogs(
+  server: ServerProcess,
+  presence: Presence,
+  slices: Slices,
+): vscode.Disposable {
   const checked = new WeakSet<vscode.TextDocument>();
   const check = (editor: vscode.TextEditor | undefined): void => {
     if (!editor || checked.has(editor.document)) return;
     const { document } = editor;
     checked.add(document);
-    // A startup error is logged to the output channel.
-    if (mayBeExport(document)) offer(server, slices, document).catch(() => checked.delete(document));
+    if (!mayBeExport(document)) return;
+    presence
+      .subjectOf(document)
+      .then(() => (presence.isShown ? offer(server, slices, document) : undefined))
+      // A startup error is logged to the output channel.
+      .catch(() => checked.delete(document));
   };
   check(vscode.window.activeTextEditor);
   return vscode.window.onDidChangeActiveTextEditor(check);

@@ -1,14 +1,14 @@
 import * as vscode from 'vscode';
 import { findTimestamp } from '#protocol';
-import { isClientTextForServer } from './clientLogs.ts';
 import {
-  isNotes,
   mayBeExport,
+  mayBeNotes,
   NOTES_LANGUAGES,
   type ServerProcess,
   startAndEndText,
 } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
+import type { Presence } from './presence.ts';
 
 /** Notes are checked again after typing has paused for this long. */
 const TYPING_DELAY_MS = 500;
@@ -16,42 +16,34 @@ const TYPING_DELAY_MS = 500;
 const MAX_TYPED_LENGTH = 20;
 
 /**
- * Starts the server when the text in the active editor quotes or exports logs, and offers Correlate there.
+ * Offers hovers and Correlate in the active editor, if the server finds that its text quotes or exports logs.
  *
  * The context key `logLens.notes` holds the paths of such texts. A flag for the active editor would be stale
  * just after a change of tabs. `logLens.datedNotes` holds the texts with any timestamp, whose menu offers
- * Correlate only beside server logs. The key does not wait for either, once the server runs.
+ * Correlate only beside server logs. The key does not wait for either, once ZooKeeper is recognised.
  */
-export function watchNotes(server: ServerProcess): vscode.Disposable {
+export function watchNotes(server: ServerProcess, presence: Presence): vscode.Disposable {
   let timer: NodeJS.Timeout | undefined;
   const notes = new DocumentContext('logLens.notes');
   const datedNotes = new DocumentContext('logLens.datedNotes');
-  /** Notes that quote only lines which the server knows. */
-  const confirmed = new WeakSet<vscode.TextDocument>();
-  const askServer = async (document: vscode.TextDocument): Promise<void> => {
-    const isClient = await isClientTextForServer(server, [startAndEndText(document)]);
-    if (isClient === confirmed.has(document)) return;
-    if (isClient) confirmed.add(document);
-    else confirmed.delete(document);
-    check();
+  const update = async (document: vscode.TextDocument): Promise<void> => {
+    const { languageId, version } = document;
+    datedNotes.mark(document, hasDatedLine(document));
+    const hasDates = presence.isShown && datedNotes.has(document);
+    // The server would otherwise read an older text from disk.
+    if (hasDates && document.isDirty && !document.isUntitled) await enable(server, document);
+    const isWorthAsking = NOTES_LANGUAGES.has(languageId)
+      ? hasDates || mayBeNotes(document)
+      : languageId !== 'log' && mayBeExport(document);
+    const subject = isWorthAsking ? await presence.subjectOf(document) : undefined;
+    if (document.isClosed || document.version !== version || document.languageId !== languageId) return;
+    notes.mark(document, subject !== undefined && presence.isShown);
+    if (subject) await enable(server, document);
   };
   const check = (): void => {
     const document = vscode.window.activeTextEditor?.document;
-    if (!document) return;
-    notes.mark(
-      document,
-      NOTES_LANGUAGES.has(document.languageId)
-        ? isNotes(document) || confirmed.has(document)
-        : document.languageId !== 'log' && mayBeExport(document),
-    );
-    datedNotes.mark(document, hasDatedLine(document));
-    if (server.started && !isNotes(document) && (datedNotes.has(document) || confirmed.has(document)))
-      void askServer(document);
-    // The server would otherwise read an older text from disk.
-    const hasUnsavedDates =
-      server.started && document.isDirty && !document.isUntitled && datedNotes.has(document);
     // A startup error is logged to the output channel. The next check tries again.
-    if (notes.has(document) || hasUnsavedDates) enable(server, document).catch(() => undefined);
+    if (document) update(document).catch(() => undefined);
   };
   const scheduleCheck = (document: vscode.TextDocument, delayMs = 0): void => {
     if (!NOTES_LANGUAGES.has(document.languageId) && !notes.has(document)) return;
@@ -61,7 +53,7 @@ export function watchNotes(server: ServerProcess): vscode.Disposable {
   check();
   return vscode.Disposable.from(
     vscode.window.onDidChangeActiveTextEditor(check),
-    server.onDidSyncDocuments(check),
+    presence.onDidAppear(check),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument((document) => scheduleCheck(document)),
     vscode.workspace.onDidCloseTextDocument((document) => {

@@ -1,79 +1,90 @@
 import * as vscode from 'vscode';
-import {
-  isHandledLog,
-  isNotes,
-  NOTES_LANGUAGES,
-  type ServerProcess,
-  startAndEndText,
-} from '../connection/languageClient.ts';
-import { hasOnlyGcLines } from './contentChecks.ts';
+import { requests, type Subject, type SubjectParams } from '#protocol';
+import { isHandledLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
+import { sendOpenTabs } from '../connection/openTabs.ts';
+
+interface Question {
+  readonly version: number;
+  readonly answer: Promise<Subject | undefined>;
+}
 
 /**
  * Decides whether our views, keys, status items and tools for assistants appear: the context key `logLens.inUse`.
  *
- * They appear while the server runs, which it does only in a window that has logs, or in which the user ran one of our
- * commands. But any Java program may write a GC log. One that starts the server gets only colours and hovers, until
- * there is a sign of ZooKeeper.
+ * They appear once the server has recognised ZooKeeper, or the user has run one of our commands. A GC log alone gets
+ * only colours and hovers.
  */
 export class Presence implements vscode.Disposable {
   readonly #server: ServerProcess;
   readonly #appeared = new vscode.EventEmitter<void>();
-  /** Fires when a window that had only GC logs gets everything else. */
   readonly onDidAppear = this.#appeared.event;
   readonly #listeners: vscode.Disposable;
-  #isForGcLog = false;
+  readonly #questions = new WeakMap<vscode.TextDocument, Question>();
   #isWanted = false;
+  #isShown = false;
 
   constructor(server: ServerProcess) {
     this.#server = server;
-    const lookForZooKeeper = (): void => {
-      if (this.#isForGcLog && this.#hasOtherDocument()) this.show();
+    const checkLog = (document: vscode.TextDocument): void => {
+      if (!this.#isShown && isHandledLog(document)) void this.subjectOf(document);
     };
+    vscode.workspace.textDocuments.forEach(checkLog);
     this.#listeners = vscode.Disposable.from(
       this.#appeared,
-      server.onDidStartOrStop(() => {
-        const hasGcLog = vscode.workspace.textDocuments.some(isAboutGcOnly);
-        this.#isForGcLog = !this.#isWanted && hasGcLog && !this.#hasOtherDocument();
-        this.#setContext();
-      }),
-      server.onDidSyncDocuments(lookForZooKeeper),
-      vscode.workspace.onDidOpenTextDocument(lookForZooKeeper),
+      server.onDidSyncDocuments(() => this.#update()),
+      vscode.workspace.onDidOpenTextDocument(checkLog),
+      // A log may be empty at first.
+      vscode.workspace.onDidChangeTextDocument(
+        ({ document }) => document.languageId === 'gc-log' || checkLog(document),
+      ),
     );
   }
 
   get isShown(): boolean {
-    return this.#server.started && !this.#isForGcLog;
+    return this.#isShown;
   }
 
-  /** Records that the user has asked for something, or that the window has more than GC logs. */
+  /** Asks the server what a document is about, and appears if that is ZooKeeper. Undefined if it is none of ours. */
+  subjectOf(document: vscode.TextDocument): Promise<Subject | undefined> {
+    const { version, languageId } = document;
+    const asked = this.#questions.get(document);
+    if (asked?.version === version) return asked.answer;
+    const text = languageId === 'markdown' ? document.getText() : startAndEndText(document);
+    const answer = this.subjectOfPart(document, text);
+    this.#questions.set(document, { version, answer });
+    return answer;
+  }
+
+  /** Works like {@link subjectOf} for some lines of a document. */
+  async subjectOfPart({ uri, languageId }: vscode.TextDocument, text: string): Promise<Subject | undefined> {
+    const params: SubjectParams = { uri: uri.toString(), languageId, text };
+    const subject = await this.#server.requestUnnoticed<Subject | null>(requests.subject, params);
+    if (subject === 'zookeeper') this.show();
+    return subject ?? undefined;
+  }
+
+  /** Appears, because the server has found ZooKeeper. */
   show(): void {
+    if (this.#isShown) return;
+    // A startup error is logged to the output channel.
+    sendOpenTabs(this.#server).catch(() => undefined);
+    this.showOnUse();
+  }
+
+  /** Appears as soon as the server is needed. A command that is cancelled before that shows nothing. */
+  showOnUse(): void {
     this.#isWanted = true;
-    if (!this.#isForGcLog) return;
-    this.#isForGcLog = false;
-    this.#setContext();
-    this.#appeared.fire();
+    this.#update();
   }
 
   dispose(): void {
     this.#listeners.dispose();
   }
 
-  #hasOtherDocument(): boolean {
-    return vscode.workspace.textDocuments.some((document) => {
-      const isOurs = isHandledLog(document) || this.#server.isEnabledIn(document) || isNotes(document);
-      return isOurs && !isAboutGcOnly(document);
-    });
+  #update(): void {
+    if (this.#isShown || !this.#isWanted || !this.#server.started) return;
+    this.#isShown = true;
+    void vscode.commands.executeCommand('setContext', 'logLens.inUse', true);
+    this.#appeared.fire();
   }
-
-  #setContext(): void {
-    void vscode.commands.executeCommand('setContext', 'logLens.inUse', this.isShown);
-  }
-}
-
-/** A GC log with another name starts the server before it has its language. */
-function isAboutGcOnly(document: vscode.TextDocument): boolean {
-  const { languageId } = document;
-  if (languageId === 'gc-log') return true;
-  const mayBeText = languageId === 'log' || NOTES_LANGUAGES.has(languageId);
-  return mayBeText && hasOnlyGcLines(startAndEndText(document));
 }

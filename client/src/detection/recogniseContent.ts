@@ -5,7 +5,7 @@ import { isOtherProgramLog } from './clientLogs.ts';
 import { hasKnownKeywords, hasLogLines } from './contentChecks.ts';
 import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
 import { FALLBACK_LANGUAGES, mayBeGuessed, setLogLanguage } from './logLanguage.ts';
-import { watchNotes } from './notes.ts';
+import type { Presence } from './presence.ts';
 
 /** The languages that the server found, so that a late guess is corrected at once. */
 const knownLanguages = new WeakMap<vscode.TextDocument, string>();
@@ -17,7 +17,7 @@ const SAMPLE_CHARACTERS = 64 * 1024;
  * Sets a document's language from its content if its name misleads, as with a tcpmon export called
  * `metrics.txt` or prose in a file called `gc.log`.
  */
-export function recogniseContent(server: ServerProcess): vscode.Disposable {
+export function recogniseContent(server: ServerProcess, presence: Presence): vscode.Disposable {
   const checkedUris = new Set<string>();
   const misnamedUris = new Set<string>();
   const guessedUris = new Set<string>();
@@ -40,13 +40,14 @@ export function recogniseContent(server: ServerProcess): vscode.Disposable {
       !['file', 'untitled', BUNDLE_SCHEME].includes(document.uri.scheme)
     )
       return;
-    // If the server is running anyway, ask it: it knows more layouts than the quick check.
-    if (!mayBeSupportedLog(document) && !(server.started && hasLogLines(recogniseParamsOf(document).head)))
+    // Beside ZooKeeper's logs, the server is always asked: it knows more layouts than the quick check.
+    if (!mayBeSupportedLog(document) && !(presence.isShown && hasLogLines(recogniseParamsOf(document).head)))
       return;
     checkedUris.add(uri);
-    recognise(server, document).then(
-      // Check an untitled document again later, because the next paste may be a log.
-      (isLog) => isLog || !document.isUntitled || checkedUris.delete(uri),
+    const wasShown = presence.isShown;
+    recognise(server, presence, document).then(
+      // The next paste may be a log, and another program's log counts once ZooKeeper is found.
+      (isLog) => isLog || (wasShown && !document.isUntitled) || checkedUris.delete(uri),
       () => checkedUris.delete(uri),
     );
   };
@@ -54,12 +55,12 @@ export function recogniseContent(server: ServerProcess): vscode.Disposable {
     if (hasTab(uri)) return;
     for (const uris of [checkedUris, misnamedUris, guessedUris]) uris.delete(uri.toString());
   };
+  const checkVisible = (): void =>
+    vscode.window.visibleTextEditors.forEach(({ document }) => document.isUntitled || check(document));
   vscode.workspace.textDocuments.forEach(check);
   return vscode.Disposable.from(
-    watchNotes(server),
-    server.onDidSyncDocuments(() =>
-      vscode.window.visibleTextEditors.forEach(({ document }) => document.isUntitled || check(document)),
-    ),
+    server.onDidSyncDocuments(checkVisible),
+    presence.onDidAppear(checkVisible),
     vscode.workspace.onDidOpenTextDocument(check),
     // Only a large insertion, such as a paste into an empty editor, is worth another check.
     vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
@@ -82,7 +83,13 @@ function hasTab(uri: vscode.Uri): boolean {
 }
 
 /** Asks the server for the document's format and sets its language. Returns whether it is a supported log. */
-async function recognise(server: ServerProcess, document: vscode.TextDocument): Promise<boolean> {
+async function recognise(
+  server: ServerProcess,
+  presence: Presence,
+  document: vscode.TextDocument,
+): Promise<boolean> {
+  const subject = presence.isShown ? undefined : await presence.subjectOf(document);
+  if (!subject && !presence.isShown) return false;
   const client = await server.client();
   const answer: RecogniseAnswer | null = await client.sendRequest(
     requests.recognise,

@@ -1,6 +1,6 @@
 import * as vscode from 'vscode';
 import type { UpdateOptions } from '#protocol';
-import { isNotes, type ServerProcess } from '../connection/languageClient.ts';
+import { mayBeNotes, type ServerProcess } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
 
 /** The delay before a refresh, because tabs and settings often change several times in a row. */
@@ -76,7 +76,7 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
       vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
         if ([...opened, ...closed].some((tab) => isOutsideWorkspace(tab) || isMarkdown(tab))) refreshSoon();
       }),
-      vscode.workspace.onDidSaveTextDocument((document) => isNotes(document) && refreshSoon()),
+      vscode.workspace.onDidSaveTextDocument((document) => mayBeNotes(document) && refreshSoon()),
       vscode.workspace.onDidChangeConfiguration((change) => {
         if (change.affectsConfiguration('logLens')) refreshSoon();
       }),

@@ -14,6 +14,7 @@ import { escapeLabel } from './labels.ts';
 import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
 import { mayBeSupportedLog, recogniseParamsOf } from '../detection/recogniseContent.ts';
 import { isBesideServerLogs } from '../detection/clientLogs.ts';
+import type { Presence } from '../detection/presence.ts';
 
 /** The status item's command. It is not in the command palette. */
 const SHOW_DETECTION = 'logLens.showDetection';
@@ -25,7 +26,7 @@ const GENERIC_LANGUAGES = ['plaintext', 'log'];
  * Shows the active log's format, layout and time zone as a language status item, with more under "Details".
  * For other text, it shows why that is not a supported log.
  */
-export function detectionStatus(server: ServerProcess): vscode.Disposable {
+export function detectionStatus(server: ServerProcess, presence: Presence): vscode.Disposable {
   const item = vscode.languages.createLanguageStatusItem('logLens.detection', []);
   item.name = t('Log Format');
   let latestRequest = 0;
@@ -33,7 +34,7 @@ export function detectionStatus(server: ServerProcess): vscode.Disposable {
     const document = vscode.window.activeTextEditor?.document;
     if (!document || !(isHandledLog(document) || GENERIC_LANGUAGES.includes(document.languageId))) return;
     const request = ++latestRequest;
-    const isShown = await isRelevant(server, document).catch(() => false);
+    const isShown = await isRelevant(server, presence, document).catch(() => false);
     if (request !== latestRequest) return;
     item.selector = isShown ? { language: document.languageId } : [];
     if (!isShown) return;
@@ -51,6 +52,7 @@ export function detectionStatus(server: ServerProcess): vscode.Disposable {
       showDetails(uri, answer),
     ),
     vscode.window.onDidChangeActiveTextEditor(refreshNow),
+    presence.onDidAppear(refreshNow),
     server.onDidLearnMore(({ members }) => members && refreshNow()),
     // Changing the language reopens the document.
     vscode.workspace.onDidOpenTextDocument(({ uri }) => {
@@ -66,7 +68,13 @@ export function detectionStatus(server: ServerProcess): vscode.Disposable {
  * Whether to show the item. Text that does not look like a log gets it only if the workspace has ZooKeeper
  * logs. Never starts the server.
  */
-async function isRelevant(server: ServerProcess, document: vscode.TextDocument): Promise<boolean> {
+async function isRelevant(
+  server: ServerProcess,
+  presence: Presence,
+  document: vscode.TextDocument,
+): Promise<boolean> {
+  // A file that is named like a server's log says why it is not recognised.
+  if (!presence.isShown) return document.languageId === 'zookeeper-log' && mayBeSupportedLog(document);
   if (mayBeSupportedLog(document) || (isHandledLog(document) && document.uri.scheme !== 'file')) return true;
   return isBesideServerLogs(server);
 }

@@ -6,6 +6,9 @@ import { isBesideServerLogs } from '../detection/clientLogs.ts';
 import type { Presence } from '../detection/presence.ts';
 import { INCIDENTS_VIEW, type IncidentsView } from './incidents/view.ts';
 
+/** The formats that are no sign of ZooKeeper. */
+const OF_ANY_PROGRAM: ReadonlySet<string> = new Set(['gc', 'capture']);
+
 /**
  * Looks for incidents as soon as the window has logs, and shows `Reading logs` in the status bar meanwhile.
  * `patterns` are the file names that indicate a folder of logs.
@@ -27,11 +30,11 @@ export function startFirstAnalysis(
     else item.hide();
   };
   const analyse = async (): Promise<void> => {
-    const starting = server.client();
     showProgress();
-    const inventory: InventoryAnswer | null = await (await starting).sendRequest(requests.inventory, {});
+    const client = await server.client();
+    const inventory: InventoryAnswer | null = await client.sendRequest(requests.inventory, {});
     if (!inventory || inventory.formats.length === 0) return;
-    if (inventory.formats.some(({ id }) => id !== 'gc')) presence.show();
+    if (inventory.formats.some(({ id }) => !OF_ANY_PROGRAM.has(id))) presence.show();
     if (presence.isShown && !incidents.answer) await incidents.refresh();
   };
   const refresh = (): void => {

@@ -9,13 +9,13 @@ import {
   readBundle,
   statBundle,
 } from '../features/logs/bundle.ts';
-import { hasClientText } from '../files/clientText.ts';
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
 import { cutSlice, findFromSlice } from '../features/slices/slice.ts';
 import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
 import { timelineLine } from '../features/timeline/timeline.ts';
 import { editCommentedSetting } from '../files/settingsFile.ts';
+import { findSubject } from '../files/subject.ts';
 import {
   type BundleParams,
   type BundleReadParams,
@@ -29,6 +29,7 @@ import {
   requests as customRequests,
   type SliceParams,
   type SliceStateParams,
+  type SubjectParams,
   type TimelineLineParams,
   type UpdateOptions,
   type SettingsEdit,
@@ -146,9 +147,9 @@ export const requests: Readonly<Record<string, Request>> = {
     ({ editor }, params: RecogniseParams) => recogniseDocument(editor.workspace.catalogue, params),
     null,
   ),
-  [customRequests.clientText]: request(
-    (_, params: { texts: string[] }) => Promise.resolve(hasClientText(params)),
-    false,
+  [customRequests.subject]: request(
+    ({ editor }, params: SubjectParams) => findSubject(editor.workspace.catalogue, params),
+    null,
   ),
   [customRequests.detection]: request(detect, null),
   [customRequests.cursor]: request(cursorAt, null),

@@ -6,6 +6,7 @@ import { isBesideServerLogs } from '../../../client/src/detection/clientLogs.ts'
 import { hasDocument } from '../../../client/src/detection/largeFiles.ts';
 import { mayBeGuessed } from '../../../client/src/detection/logLanguage.ts';
 import { watchNotes } from '../../../client/src/detection/notes.ts';
+import type { Presence } from '../../../client/src/detection/presence.ts';
 import { logUri, writeLog } from './incident';
 
 describe('Detection @main', () => {
@@ -42,14 +43,13 @@ describe('Detection @main', () => {
 
   it('does not start the engine for a saved text that only has a date', async () => {
     await vscode.window.showTextDocument(writeLog('detection/diary.txt', '2023-10-24 10:32:31 Buy milk\n'));
-    const enabled: string[] = [];
-    const stoppedServer = {
-      started: false,
-      isEnabledIn: () => false,
-      enableIn: ({ uri }: vscode.TextDocument) => enabled.push(uri.path),
-      onDidSyncDocuments: () => vscode.Disposable.from(),
+    const asked: string[] = [];
+    const hiddenPresence = {
+      isShown: false,
+      subjectOf: ({ uri }: vscode.TextDocument) => asked.push(uri.path),
+      onDidAppear: () => vscode.Disposable.from(),
     };
-    watchNotes(stoppedServer as unknown as ServerProcess).dispose();
-    assert.deepEqual(enabled, []);
+    watchNotes({} as unknown as ServerProcess, hiddenPresence as unknown as Presence).dispose();
+    assert.deepEqual(asked, []);
   });
 });

@@ -2,6 +2,7 @@
 // each editor. After that, the user's own folding decides.
 import * as vscode from 'vscode';
 import type { ServerProcess } from '../../connection/languageClient.ts';
+import type { Presence } from '../../detection/presence.ts';
 import { readGrid } from '../layout.ts';
 import { centerLine, scrollToRow, visibleLines } from '../lineUp/scroll.ts';
 import { chooseFolds, type Fold, isOfFrames } from './chooseFolds.ts';
@@ -15,6 +16,7 @@ type MarkedLine = (editor: vscode.TextEditor) => number | undefined;
 
 export function foldStackFrames(
   server: ServerProcess,
+  presence: Presence,
   compact: CompactView,
   markedLine: MarkedLine,
 ): vscode.Disposable {
@@ -55,6 +57,7 @@ export function foldStackFrames(
       provideFoldingRanges,
     }),
     server.onDidSyncDocuments(() => changed.fire()),
+    presence.onDidAppear(() => changed.fire()),
   );
 }
 

@@ -118,7 +118,7 @@ export class CompactView implements vscode.Disposable {
   }
 
   #supports(document: vscode.TextDocument): boolean {
-    if (document.languageId === 'gc-log' && !this.#presence.isShown) return false;
+    if (!this.#presence.isShown) return false;
     return LANGUAGES.has(document.languageId) ? isHandledLog(document) : this.#isClientLog(document);
   }
 

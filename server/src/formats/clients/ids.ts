@@ -21,9 +21,9 @@ const NOTATIONS = PROGRAMS.flatMap(({ ids = [] }) => ids);
 /** The session ids on a line of any program. */
 export const clientIdsOn = (line: string): Token[] => withProgramIds(labelledIdsOn(line), line);
 
-/** Whether a line has a session id that can only be ZooKeeper's, by the words beside it or by its notation. */
+/** Whether a line has a session id that can only be ZooKeeper's, by the words beside it. */
 export const hasZooKeeperId = (line: string): boolean =>
-  (ZOOKEEPER_WORDS.test(line) ? clientIdsOn(line) : withProgramIds([], line)).length > 0;
+  ZOOKEEPER_WORDS.test(line) && clientIdsOn(line).length > 0;
 
 /** Adds to the tokens of a line the ids in the notations of known programs. */
 export function withProgramIds(others: readonly Token[], line: string): Token[] {
