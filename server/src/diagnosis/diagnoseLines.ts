@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import { addServerLogs, sendSrvrFromClient } from '../advice/clients.ts';
+import { sendSrvrFromClient } from '../advice/clients.ts';
 import { sentences } from '../advice/step.ts';
 import { whyHarmless } from '../facts/messages/harmless.ts';
 import type { LooseRecord, TextLine } from '../log/looseRecord.ts';
@@ -33,6 +33,8 @@ export interface LineFinding extends Diagnosed<Pick<ProblemFinding, 'label' | 's
   readonly record: LooseRecord;
   readonly quote: TextLine;
   readonly rank: number;
+  /** Set if the servers' logs of that time may show the cause. */
+  readonly needsServerLogs?: true;
 }
 
 /** The error codes that report the state of a connection, and not the result of one request. */
@@ -140,7 +142,8 @@ function describeCode(
       kind: clientNoConnection.kind,
       label,
       sentences: [text, t('These lines do not show why.')],
-      fix: () => [name === 'SessionExpired' ? t(check) : sendSrvrFromClient(undefined), addServerLogs()],
+      fix: () => [name === 'SessionExpired' ? t(check) : sendSrvrFromClient(undefined)],
+      needsServerLogs: true,
     };
   }
   const { id, kind } = { AuthFailed: sessionAuth, NoAuth: clientNoAuth }[name] ?? clientRequestFailed;

@@ -1,4 +1,5 @@
 import { ESCAPE } from '../log/ascii.ts';
+import { findTerminalCodes, plainText } from '../log/copiedText.ts';
 
 /** A line restored to its original form. */
 export interface RestoredLine {
@@ -7,10 +8,6 @@ export interface RestoredLine {
   columnOf(index: number): number;
 }
 
-/** A terminal escape code that sets a colour or clears the rest of the line. */
-const ESCAPE_CODE = '\x1b\\[[\\d;]*[mK]';
-const ESCAPE_CODES = new RegExp(ESCAPE_CODE, 'g');
-const NO_BREAK_SPACES = /[\u00a0\u2007\u202f]/g;
 const LONG_DASHES = /[\u2010-\u2015\u2212]/g;
 const TRAILING_BLANKS = /(?<![ \t])[ \t]+$/;
 
@@ -23,13 +20,9 @@ export const mayBeAltered = (line: string): boolean =>
  * spaces.
  */
 export function restoreLine(line: string): RestoredLine {
-  const text = !mayBeAltered(line)
-    ? line
-    : line
-        .replace(TRAILING_BLANKS, '')
-        .replace(ESCAPE_CODES, '')
-        .replace(NO_BREAK_SPACES, ' ')
-        .replace(LONG_DASHES, '-');
+  const text = mayBeAltered(line)
+    ? plainText(line.replace(TRAILING_BLANKS, '')).replace(LONG_DASHES, '-')
+    : line;
   if (text === line) return { text, columnOf: (index) => index };
   let columns: number[] | undefined;
   return { text, columnOf: (index) => (columns ??= columnsWithoutCodes(line))[index] ?? line.length };
@@ -39,9 +32,9 @@ export function restoreLine(line: string): RestoredLine {
 function columnsWithoutCodes(line: string): number[] {
   const columns: number[] = [];
   let column = 0;
-  for (const { index, 0: code } of line.matchAll(ESCAPE_CODES)) {
-    for (; column < index; column++) columns.push(column);
-    column += code.length;
+  for (const { start, end } of findTerminalCodes(line)) {
+    for (; column < start; column++) columns.push(column);
+    column = end;
   }
   for (; column <= line.length; column++) columns.push(column);
   return columns;

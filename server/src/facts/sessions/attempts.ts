@@ -72,6 +72,9 @@ export const workingAddresses = cached(
 export const hasWorked = (addresses: readonly string[], { client }: Disruption): boolean =>
   client !== undefined && addresses.some((address) => workingAddresses(client).has(address));
 
+/** The timeouts of ClickHouse and kazoo that only an open connection can have. */
+const ON_OPEN_SOCKET = /receiving handshake|reading from socket|socket time-out during/;
+
 function failureOf(
   { kind, failure, text }: ClientEvent,
   previous: ClientEvent | undefined,
@@ -80,9 +83,8 @@ function failureOf(
   if (kind === 'connection-refused') return failure ?? 'failed';
   if (kind === 'connection-closed') return failure ?? 'closed';
   if (kind !== 'connect-timeout') return undefined;
-  return previous?.kind === 'socket-established' || /receiving handshake|socket time-out during/.test(text)
-    ? 'unanswered'
-    : 'timeout';
+  const wasOpen = previous?.kind === 'socket-established' || ON_OPEN_SOCKET.test(text);
+  return wasOpen ? 'unanswered' : 'timeout';
 }
 
 /** Lists the distinct server addresses in some events, each as `host:port` or as a host. */

@@ -1,3 +1,5 @@
+import { addServerLogs } from '../../advice/clients.ts';
+import type { Advice } from '../../advice/step.ts';
 import { diagnoseLines, explainLines, type LineFinding } from '../../diagnosis/diagnoseLines.ts';
 import { quotedLine } from '../../facts/attachments/attachments.ts';
 import type { Cluster } from '../../facts/cluster.ts';
@@ -238,8 +240,10 @@ async function toProblem(
   const from = at ?? instant(0);
   const to = instant(Math.max(from, (at && (await timeOf(last.record, uri, snapshot))) ?? from));
   const evidence = [quotedLine({ uri, ...first.quote }, first.label, { at })];
+  const lacksServerLogs = first.needsServerLogs && !hasServerLogs(cluster);
+  const fix: Advice = (...context) => [first.fix(...context), lacksServerLogs && addServerLogs()];
   const problem = await toProtocolProblem(
-    { ...first, certainty: 'proven', servers: [], from, to, count: findings.length, evidence },
+    { ...first, fix, certainty: 'proven', servers: [], from, to, count: findings.length, evidence },
     cluster,
     {},
   );

@@ -55,7 +55,7 @@ const JAVA: readonly ClientMessage[] = [
   ['Got user-level KeeperException', /^/, 'routine'],
   [
     'KeeperErrorCode = ',
-    new RegExp(String.raw`^\S+ = (?<code>${ANY_CODE_TEXT}|\w+)(?: for (?<path>/[^\s"',;)]*))?`),
+    new RegExp(String.raw`^\S+ = (?<code>${ANY_CODE_TEXT}|\w+)(?: for (?<path>/(?:[^\s"',;)]|,(?=\w))*))?`),
     'request-failed',
   ],
 ];

@@ -5,7 +5,7 @@ import { dateIn } from '../tolerant/prefix.ts';
 import type { CleanLine } from './cleanLine.ts';
 import type { Excerpt } from './excerpts.ts';
 import { documentLinesOf } from './pastedLine.ts';
-import { hasClientLines } from './quotedLogs.ts';
+import { hasClientLines, isServerHeader } from './quotedLogs.ts';
 
 /** After a longer time, an excerpt is about another event. */
 const MAX_GAP_MS = 10 * MINUTE_MS;
@@ -47,6 +47,8 @@ function continues(above: Excerpt, below: Excerpt, document: readonly string[]):
     return false;
   const ofClients = [above, below].filter(({ lines }) => hasClientLines(lines));
   if (ofClients.length === 2) return true;
+  const ofServers = [above, below].filter(({ lines }) => lines.some(({ text }) => isServerHeader(text)));
+  if (ofClients.length === 1 && ofServers.some((excerpt) => !ofClients.includes(excerpt))) return false;
   if (ofClients.length === 0 && gapMs > MAX_SERVER_GAP_MS) return false;
   return !SERVER_WORD.test(comment) && !showsBothRoles([...above.lines, ...below.lines]);
 }

@@ -2,6 +2,7 @@ import type { LogPart } from '../../log/format.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { clientReader } from '../clients/reader.ts';
 import { detectAny, partsIn, type Recognised } from '../detect.ts';
+import { readLine } from '../tolerant/readLine.ts';
 import { zookeeper } from '../zookeeper/index.ts';
 import type { CleanLine } from './cleanLine.ts';
 import type { Excerpt } from './excerpts.ts';
@@ -84,5 +85,11 @@ export const hasClientLines = (lines: readonly CleanLine[]): boolean =>
   lines.some(({ text }, at) => {
     const below = lines.slice(at + 1, at + 3).map((line) => line.text);
     const parsed = clientReader.parseLine(text, below.join('\n'));
-    return parsed !== undefined && !parsed.isAmbiguous;
+    return parsed !== undefined && !parsed.isAmbiguous && !isServerHeader(text);
   });
+
+/** Whether a server began a record on a line. It may quote a client's error: `KeeperErrorCode = NoNode`. */
+export function isServerHeader(text: string): boolean {
+  const line = readLine(text);
+  return line.kind === 'header' && line.header.writer === 'server';
+}

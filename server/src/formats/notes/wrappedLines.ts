@@ -1,4 +1,6 @@
+import { clientReader } from '../clients/reader.ts';
 import { readLine } from '../tolerant/readLine.ts';
+import { catalogue } from '../zookeeper/catalogue/index.ts';
 import { FENCE, isLogLine, isProse } from './cleanLine.ts';
 import { concat, type PastedLine, slice } from './pastedLine.ts';
 import { promptOn } from './prompts.ts';
@@ -99,9 +101,25 @@ function seemsFixed({ wraps }: Unwrapping, column: number): boolean {
   );
 }
 
-/** Whether a wrap is within a number, or before a mark that no word begins with. */
-const cutsWord = ({ above, rest }: Wrap): boolean =>
-  /^[,;:)\]]/.test(rest) || (/\d[a-f]{0,15}$/.test(above) && /^[a-f]{0,15}\d/.test(rest));
+/** Whether a wrap is within a number or a known word, or before a mark that no word begins with. */
+function cutsWord(wrap: Wrap): boolean {
+  const { above, rest } = wrap;
+  const cutsNumber = /\d[a-f]{0,15}$/.test(above) && /^[a-f]{0,15}\d/.test(rest);
+  return /^[,;:)\]]/.test(rest) || cutsNumber || cutsKnownWord(wrap);
+}
+
+let knownWords: ReadonlySet<string> | undefined;
+
+/** Whether the letters on both sides of a wrap are a word of ZooKeeper's messages only together. */
+function cutsKnownWord({ above, rest }: Wrap): boolean {
+  const [start] = /[A-Za-z]{1,40}$/.exec(above.slice(-40)) ?? [];
+  const [end] = /^[A-Za-z]{1,40}/.exec(rest) ?? [];
+  if (start === undefined || end === undefined) return false;
+  knownWords ??= new Set(
+    [...catalogue.flatMap(({ templates }) => templates), ...clientReader.texts].join(' ').split(/[^A-Za-z]+/),
+  );
+  return knownWords.has(start + end) && !(knownWords.has(start) && knownWords.has(end));
+}
 
 const continuesSentence = ({ above, rest }: Wrap): boolean =>
   !above.endsWith('.') && /^(?![a-z]+: ) ?[^A-Z]/.test(rest) && !isProse(rest);
@@ -112,6 +130,7 @@ const mayBeginSentence = ({ above, rest }: Wrap): boolean =>
 /** The longest line of any text looks as if it were wrapped, so one kind of rest is weak evidence. */
 function isConvincing({ wraps, gain }: Unwrapping, width: number): boolean {
   if (gain !== 0) return gain > 0;
+  if (wraps.some(cutsKnownWord)) return true;
   // A program indents lines too.
   if (wraps.every(({ rest }) => rest.startsWith('  '))) return false;
   if (countKinds(wraps.map(({ rest }) => rest)) > 1) return !wraps.every(mayBeginSentence);
@@ -151,8 +170,8 @@ const LINE_STARTS = [
   /^(?:`|\*\*|~~~|\{(?:noformat|code|")|#{1,6} |\||--$|\S{1,80} +\| )/,
   // ZooKeeper's own messages of several lines, and the output of mntr
   /^(?:No GCs detected|GC pool '|server\.\d+=|zk_\w+\s)/,
-  // ClickHouse
-  /^(?:<[A-Z][a-z]{3,10}> |Code: \d)/,
+  // ClickHouse and systemd
+  /^(?:<[A-Z][a-z]{3,10}> |Code: \d|[\w@.-]{1,100}\.service: )/,
   // A GC log
   /^(?:\[?\d+[.,]\d{3}(?::|s\])|\{?Heap|Desired survivor|- age )/,
 ];

@@ -9,6 +9,8 @@ import { nameSessionTimeout } from '../../../advice/sessionTimeout.ts';
 import { correctShortTimeout, shortTimeoutText } from '../../../advice/shortTimeout.ts';
 import type { Steps } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
+import type { Message } from '../../../facts/messages/messages.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { containerOfClient } from '../../../facts/containers/otherContainers.ts';
 import { podOfClient } from '../../../facts/kubernetes/pods.ts';
@@ -32,10 +34,12 @@ import { firstIndexWhere } from '../../../log/bisect.ts';
 import { cached } from '../../../log/cached.ts';
 import type { Span } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
+import { CLOCK_TOLERANCE_MS } from '../../../log/tolerances.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { MINUTE_MS } from '../../../protocol/units.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 import { withReactions } from '../../withReactions.ts';
+import { oversizedRequests } from '../clients/requestTooLarge.ts';
 import { hasFailed } from '../exceptions/excerptProblems.ts';
 import { clientProblem } from './clientProblem.ts';
 import { serverLogStep } from './serverLogStep.ts';
@@ -79,7 +83,13 @@ export const clientNoConnection: Rule = {
     const problems: ProblemFinding[] = [];
     for (const client of clientsOf(cluster)) {
       const complaints = await findUnexplained(client, cluster);
-      for (const [report, alike] of listsBy(complaints, (some) => classify(some, client)))
+      const refusals = complaints.length > 0 ? ((await oversizedRequests(cluster))?.all ?? []) : [];
+      const refused = complaints.filter(
+        (some) => classify(some, client) === 'no-connection' && refusalBefore(some, refusals),
+      );
+      problems.push(...describeRefused(refused, refusals, client));
+      const others = complaints.filter((some) => !refused.includes(some));
+      for (const [report, alike] of listsBy(others, (some) => classify(some, client)))
         problems.push(...describe(report, alike, client, cluster));
     }
     return problems;
@@ -100,6 +110,33 @@ async function findUnexplained(client: ClientLog, cluster: Cluster): Promise<Com
   return all
     .map((some) => ({ ...some, lines: some.lines.filter((line) => !line.fault && !duringStart.has(line)) }))
     .filter((some) => some.lines.length > 0 && !hasCause(some));
+}
+
+/** Finds the line on which a server closed a connection just before some complaints began. */
+function refusalBefore({ from }: Span, refusals: readonly Message[]): Message | undefined {
+  const next = refusals[firstIndexWhere(refusals, ({ at }) => at >= from - CLOCK_TOLERANCE_MS)];
+  return next && next.at <= from ? next : undefined;
+}
+
+/** Reports the complaints that came just after a server disconnected some client over its request. */
+function describeRefused(
+  refused: readonly Complaints[],
+  refusals: readonly Message[],
+  client: ClientLog,
+): ProblemFinding[] {
+  const refusal = refused[0] && refusalBefore(refused[0], refusals);
+  if (!refusal) return [];
+  const lines = refused.flatMap((some) => some.lines);
+  const problems = clientProblem(client, lines, t('the application reports a failure'), () => ({
+    label: labelOf('no-connection'),
+    sentences: [
+      t('The client reported that it had no connection to ZooKeeper.'),
+      t('Just before, a server had disconnected a client whose request exceeded jute.maxbuffer.'),
+    ],
+    fix: () => t('Check whether this client sent that request. If so, make it send less at once.'),
+  }));
+  const evidence = asEvidence(refusal, t('a request was too large'));
+  return problems.map((problem) => ({ ...problem, evidence: [...problem.evidence, evidence] }));
 }
 
 /** What some complaints report. With `unconfirmed`, the library shows a working connection. */

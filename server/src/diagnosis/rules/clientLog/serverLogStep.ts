@@ -7,7 +7,8 @@ import { runsInKubernetes } from '../../../facts/kubernetes/pods.ts';
 import { quietServersOf } from '../../../facts/setup/quietServers.ts';
 import { isMisdated } from '../../../facts/clocks/doubtfulLines.ts';
 import type { Disruption } from '../../../facts/sessions/disruption.ts';
-import type { Span } from '../../../log/instant.ts';
+import { overlapMs, type Span } from '../../../log/instant.ts';
+import { CLOCK_TOLERANCE_MS } from '../../../log/tolerances.ts';
 
 /** Asks for the servers' logs of a client's failure with `request`, or for those that are missing. */
 export function serverLogStep(
@@ -15,7 +16,7 @@ export function serverLogStep(
   cluster: Cluster,
   request = addServerLogs(),
 ): AdviceStep | string | undefined {
-  const { from, to } = failure;
+  const { to } = failure;
   const { servers, size, span } = cluster;
   // No further log exists. A note says how to get one next time.
   if (size > 0 && quietServersOf(cluster).length === size) return undefined;
@@ -23,7 +24,7 @@ export function serverLogStep(
     return t("The pods' logs begin later. Only a log platform may have those of earlier pods.");
   if (!span || servers.length === 0) return askForLogs(request);
   const hasKnownTime = !('events' in failure && isMisdated(failure, cluster));
-  if (hasKnownTime && (span.from > to || from > span.to))
+  if (hasKnownTime && overlapMs(span, failure) < -CLOCK_TOLERANCE_MS)
     return t(
       "The servers' logs have no line from that time. Check whether ZooKeeper was running then, and whether a log file is missing.",
     );

@@ -4,10 +4,11 @@ import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { restartIfChanged } from '../../../advice/restart.ts';
 import { jvmOptionsName, suggestedMaxBuffer } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
+import type { Cluster } from '../../../facts/cluster.ts';
 import { type Message, messagesWith } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList } from '../../../facts/names.ts';
 import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
-import { collectMessages, problemFields } from '../../repeats.ts';
+import { collectMessages, type MessageGroup, problemFields } from '../../repeats.ts';
 import type { Rule } from '../../rule.ts';
 import { describeClients } from './clientNames.ts';
 import { frameLength, MAX_PLAUSIBLE_BYTES } from './frameLength.ts';
@@ -23,11 +24,7 @@ export const requestTooLarge: Rule = {
     fix: 'Make the client send less at once: smaller znodes, smaller `multi` calls, fewer watches. Otherwise raise `-Djute.maxbuffer` to the same value on all servers and on the clients that read this data. [Restart](#restart) the servers and then those clients, before the request is sent again.',
   },
   async problems(cluster) {
-    const refusals = await collectMessages(
-      cluster,
-      (server) => messagesWith(server, ': Len error'),
-      isFromRealSession,
-    );
+    const refusals = await oversizedRequests(cluster);
     if (!refusals) return [];
     const { names, ...subject } = describeClients(refusals.all, clientsOf(cluster));
     const bytes = refusals.all.reduce((max, refusal) => Math.max(max, frameLength(refusal)), 0);
@@ -50,6 +47,10 @@ export const requestTooLarge: Rule = {
     ];
   },
 };
+
+/** Finds the lines on which a server closed a session's connection over a request that was too large. */
+export const oversizedRequests = (cluster: Cluster): Promise<MessageGroup | undefined> =>
+  collectMessages(cluster, (server) => messagesWith(server, ': Len error'), isFromRealSession);
 
 /**
  * Whether an oversized packet came from a session. A real client's first packet is small, so an oversized one
