@@ -27,3 +27,4 @@ export {
   StoredLine,
 } from './layouts/lineEntries.ts';
 export { TextStore } from './layouts/storedEntries.ts';
+export { hasUptimes, journalModeAdvice, withDates } from './layouts/journalModes.ts';

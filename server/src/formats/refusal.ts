@@ -2,6 +2,7 @@ import { t } from '#translate';
 import { cached } from '../log/cached.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
 import { unknownJsonText } from './layouts/exportTexts.ts';
+import { journalModeAdvice } from './layouts/journalModes.ts';
 import { hasMessageName } from './layouts/json.ts';
 import { isJsonExport } from './layouts/jsonExport.ts';
 import { resolveDayMonthOrder } from './layouts/dates.ts';
@@ -117,6 +118,8 @@ function findSpecificRefusal(lines: readonly string[]): Refusal | undefined {
       reason: t("this is ClickHouse Keeper's log. Keeper is not ZooKeeper, and its logs are not supported"),
       isLog: true,
     };
+  const advice = journalModeAdvice({ lines });
+  if (advice !== undefined) return { reason: advice, isLog: true };
   if (isJsonExport({ name: '', lines }))
     return {
       reason: t(

@@ -48,13 +48,13 @@ const FIELD_NAMES = {
   container: [/^(?:(?:k8s|kube(?:rnetes)?)[_@])?container(?:[_.@]?name)?$/i],
   file: [/^(?:(?:log[_@])?file(?:[_.@]?(?:path|name))?|path|source)$/i],
   /** The program in a syslog. rsyslog's `syslogtag` has the pid too. */
-  program: [/^syslog_identifier$/i, /^(?:program(?:name)?|ident)$/i, /^syslogtag$/i, /^_COMM$/],
+  program: [/^syslog[_.]identifier$/i, /^(?:program(?:name)?|ident)$/i, /^syslogtag$/i, /^_COMM$/],
   service: [
     /^(?:service(?:[_.@]?name)?|job|app(?:lication)?(?:_?name)?|sourcetype|@log|loggroup(?:name)?)$/i,
   ],
   /** The program in many templates for rsyslog. */
   tag: [/^tag$/],
-  pid: [/^_PID$/, /^(?:SYSLOG_PID|PID|proc_?id)$/],
+  pid: [/^_PID$/, /^(?:SYSLOG_PID|PID|proc_?id|(?:process|syslog)\.pid)$/],
 } as const;
 
 export type FieldName = keyof typeof FIELD_NAMES;

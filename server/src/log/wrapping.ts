@@ -25,6 +25,8 @@ export interface UnwrappedLine {
   readonly isRecord?: boolean | undefined;
   /** The true time at which the collector received the line, in ms, if it wrote one. */
   readonly collectedAt?: number | undefined;
+  /** That time as it is written, if it has no UTC offset. It may also lack the year. */
+  readonly localDate?: string | undefined;
 }
 
 /** Removes what a log collector, such as Docker, syslog or `grep -H`, added to a line. */

@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import { tooLargeText } from '../files/archives/exports.ts';
 import type { LogFile, Unusable } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import { alreadyRead } from '../files/passResults.ts';
@@ -58,8 +57,7 @@ export function partlyReadNotes({ logs, otherLogs, isCut, nameOf }: ReadFiles): 
 function problemOf(log: LogFile): string | undefined {
   if (wasTruncated(log.fingerprint))
     return t('the file was truncated or replaced while it was being read. Try again, with its rotated files');
-  if (log.isUnsorted) return t('the lines are out of order, and {0}', tooLargeText());
-  return log.compressed?.problem() ?? longRecordProblem(log);
+  return log.shortfall ?? log.compressed?.problem() ?? longRecordProblem(log);
 }
 
 /** Names the logs with many lines that were taken for the rest of another record. */

@@ -156,7 +156,7 @@ export async function openArchivedLog(
     ...(isOwn && { isOwn }),
     stated: original.stated,
     outputs: original.outputs,
-    ...(original.isUnsorted && { isUnsorted: true }),
+    shortfall: original.shortfall,
     ...(original.looksWrapped && { looksWrapped: true }),
     ...(convertedUri !== undefined && { convertedUri }),
   });

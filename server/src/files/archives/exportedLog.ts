@@ -22,6 +22,7 @@ import {
   StoredMessage,
   TextStore,
   unknownJsonText,
+  withDates,
 } from '../../formats/exports.ts';
 import { LF } from '../../log/ascii.ts';
 import { isNameOf } from '../../log/fieldNames.ts';
@@ -119,6 +120,12 @@ export const convertLines: Converter = async (bytes, control = {}) => {
     hasStrayTraces,
     problems: [],
   };
+};
+
+/** Reads a journal with uptimes. Its log has the same lines, with dates. */
+export const convertUptimes: Converter = async (bytes, control) => {
+  const { lines, problem } = withDates(bytes.toString().split('\n'));
+  return { ...(await convertLines(Buffer.from(lines.join('\n')), control)), problems: [problem] };
 };
 
 export const LINES_PER_YIELD = 200;

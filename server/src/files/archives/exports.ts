@@ -1,11 +1,12 @@
 import { t } from '#translate';
 import { MAGIC_BYTES } from '../../decoders/unpack/archiveFormat.ts';
 import { LimitReached, mebibytes } from '../../decoders/unpack/limits.ts';
-import type { Recognised } from '../../formats/detect.ts';
+import { isRotatedByLogger, type Recognised } from '../../formats/detect.ts';
 import {
   beginsAsJson,
   csvTableIn,
   hasHostsFirst,
+  hasUptimes,
   HEAD_BYTES,
   isJsonExport,
   isJsonWithLogLines,
@@ -28,11 +29,12 @@ import {
   type Converter,
   convertJson,
   convertLines,
+  convertUptimes,
   fileHeadOf,
   LINES_PER_YIELD,
 } from './exportedLog.ts';
 
-// An export is a log that must be converted before it is read: JSON, CSV, or lines in another order. It is
+// An export is a log that must be converted before it is read: JSON, CSV, or lines without dates or order. It is
 // presented as an archive that holds one log, oldest line first: `export.json!/export.log`.
 
 /** The size limit of an export. It is held in memory in full, since its oldest line may be its last. */
@@ -43,25 +45,56 @@ export interface ExportKind {
   /** Returns the name of the log inside an export with this name. */
   readonly logName: (name: string) => string;
   readonly convert: Converter;
+  /** Says that a file is read as the log with this name. */
+  readonly describe: (log: string) => string;
 }
 
 const JSON_TEXT: ExportKind = {
   logName: (name) => `${name.replace(/\.(?:json|txt|log)$/i, '')}.log`,
   convert: convertJson,
+  describe: (log) => t('this is a JSON export, and its messages are read as the log {0}', log),
 };
 const CSV: ExportKind = {
   logName: (name) => `${name.replace(/\.(?:csv|tsv|txt|log)$/i, '')}.log`,
   convert: convertCsv,
+  describe: (log) => t('this is a CSV export, and its messages are read as the log {0}', log),
 };
 /** A file in written order needs no copy, and is no export. */
-const LINES: ExportKind = { logName: (name) => name, convert: convertLines };
+const LINES: ExportKind = {
+  logName: (name) => name,
+  convert: convertLines,
+  describe: () => t('the lines are out of order, so they are read from a sorted copy'),
+};
+const UPTIMES: ExportKind = {
+  logName: (name) => name,
+  convert: convertUptimes,
+  describe: () => t('the lines have uptimes, so they are read from a copy with dates'),
+};
 
-/** Recognises the kind of export. Undefined for any other file. Rejects with an I/O error. */
-export async function exportKindOf(source: ByteSource): Promise<ExportKind | undefined> {
-  const head = fileHeadOf(await bytesAt(source, 0, HEAD_BYTES));
+/** Recognises the kinds of export that the first lines show, before it is known what log they hold. */
+function syntaxOf(head: FileHead): ExportKind | undefined {
   if (isJsonExport(head)) return JSON_TEXT;
-  if (csvTableIn(head)) return CSV;
-  return isOutOfOrder(head) || (await isRestOutOfOrder(head, source)) ? LINES : undefined;
+  return csvTableIn(head) && CSV;
+}
+
+/**
+ * Decides whether a file is an export, and of which kind. `found` is what its lines were recognised as. It spares
+ * nearly all logs the search for disorder. Rejects with an I/O error.
+ */
+export async function exportKindOf(
+  source: ByteSource,
+  headBytes?: Buffer,
+  found?: Recognised,
+): Promise<ExportKind | undefined> {
+  const head = fileHeadOf(headBytes ?? (await bytesAt(source, 0, HEAD_BYTES)));
+  const syntax = found ? undefined : syntaxOf(head);
+  if (syntax) return syntax;
+  if (hasUptimes(head) && !found?.standIn) return UPTIMES;
+  const storage = storageOf(head);
+  const isServersJson = storage === 'json' && found?.dialect.catalogue !== undefined;
+  const needsSample = !found || found.parts !== undefined || storage === 'index' || isServersJson;
+  if (!needsSample && !mayBeOutOfOrder(head, found.dialect)) return undefined;
+  return isOutOfOrder(head) || (needsSample && (await isRestOutOfOrder(head, source))) ? LINES : undefined;
 }
 
 const WINDOWS = 32;
@@ -115,39 +148,36 @@ export interface Export {
   readonly convertedUri?: string;
   /** Set if it is too large to convert. */
   readonly isOverLimit?: true;
-  /** Set if it cannot be read line by line either. */
+  /** Set if it cannot be read line by line. */
   readonly isRefused?: boolean;
 }
 
-export function jsonExportIn(file: ExportCandidate): Export | undefined {
-  if (!beginsAsJson(decoder.decode(file.headBytes.subarray(0, MAGIC_BYTES)))) return undefined;
+/** Describes a JSON or CSV export, also one that cannot be read. Undefined for any other file. */
+export function documentExportIn(file: ExportCandidate): Export | undefined {
+  const mayBeJson = beginsAsJson(decoder.decode(file.headBytes.subarray(0, MAGIC_BYTES)));
+  if (!mayBeJson && isRotatedByLogger(file.name)) return undefined;
   const head = fileHeadOf(file.headBytes);
-  if (!isJsonExport(head)) return isJsonWithLogLines(head) ? { reason: unknownJsonText(head) } : undefined;
-  return exportIn(file, JSON_TEXT, (log) =>
-    t('this is a JSON export, and its messages are read as the log {0}', log),
-  );
+  const kind = syntaxOf(head);
+  if (!kind) return isJsonWithLogLines(head) ? { reason: unknownJsonText(head), isRefused: true } : undefined;
+  const found = describe(file, kind);
+  const table = found?.isOverLimit && csvTableIn(head);
+  const isUnreadableTable = table && (isOutOfOrder(head) || !hasHostsFirst(table));
+  return found && { ...found, isRefused: kind === JSON_TEXT || isUnreadableTable === true };
 }
 
-export function csvExportIn(file: ExportCandidate): Export | undefined {
-  const lines = fileHeadOf(file.headBytes);
-  const table = csvTableIn(lines);
-  if (!table || isJsonExport(lines)) return undefined;
-  if (file.source.size > MAX_BYTES && (isOutOfOrder(lines) || !hasHostsFirst(table)))
-    return { reason: tooLargeText(), isOverLimit: true, isRefused: true };
-  return exportIn(file, CSV, (log) =>
-    t('this is a CSV export, and its messages are read as the log {0}', log),
-  );
+/** Describes a log whose lines must be dated or ordered first. Rejects with an I/O error. */
+export async function lineExportIn(file: ExportCandidate, found: Recognised): Promise<Export | undefined> {
+  const kind = await exportKindOf(file.source, file.headBytes, found);
+  return kind && describe(file, kind);
 }
 
-function exportIn(
-  file: ExportCandidate,
-  kind: ExportKind,
-  describe: (log: string) => string,
-): Export | undefined {
-  const convertedUri = uriOfLogIn(file, kind);
-  if (convertedUri === undefined) return undefined;
-  if (file.source.size > MAX_BYTES) return { reason: tooLargeText(), isOverLimit: true };
-  return { reason: describe(`${file.name}!/${kind.logName(file.name)}`), convertedUri };
+function describe({ uri, name, source }: ExportCandidate, kind: ExportKind): Export | undefined {
+  const location = parseBundleUri(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
+  if (!location) return undefined;
+  if (source.size > MAX_BYTES) return { reason: tooLargeText(), isOverLimit: true };
+  const log = kind.logName(name);
+  const convertedUri = bundleUri({ ...location, inside: [...location.inside, log] });
+  return { reason: kind.describe(`${name}!/${log}`), convertedUri };
 }
 
 /** Where each line of an export's log is in the export, and when it was collected. */
@@ -168,31 +198,6 @@ export async function originsOf(source: ByteSource, control?: TaskControl): Prom
     origins.times.push(time);
   }
   return origins;
-}
-
-/**
- * Returns the URI of a copy in written order, for a log that is in another. Roles, sessions and incidents need each
- * source's lines in order. Rejects with an I/O error.
- */
-export const orderedUri = async (file: ExportCandidate, found: Recognised): Promise<string | undefined> =>
-  file.source.size <= MAX_BYTES && (await needsOrdering(file, found)) ? uriOfLogIn(file, LINES) : undefined;
-
-/** Whether a log would get a copy in written order, if it were not too large. */
-export const isTooLargeToOrder = async (file: ExportCandidate, found: Recognised): Promise<boolean> =>
-  file.source.size > MAX_BYTES && needsOrdering(file, found);
-
-async function needsOrdering(file: ExportCandidate, { dialect, parts }: Recognised): Promise<boolean> {
-  const head = fileHeadOf(file.headBytes);
-  const storage = storageOf(head);
-  const needsSample = parts !== undefined || storage === 'index' || (storage === 'json' && dialect.catalogue);
-  if (!needsSample && !mayBeOutOfOrder(head, dialect)) return false;
-  const isUnordered = isOutOfOrder(head) || (needsSample && (await isRestOutOfOrder(head, file.source)));
-  return isUnordered === true && !csvTableIn(head);
-}
-
-function uriOfLogIn({ uri, name }: ExportCandidate, kind: ExportKind): string | undefined {
-  const location = parseBundleUri(uri) ?? (uri.startsWith('file:') ? { file: uri, inside: [] } : undefined);
-  return location && bundleUri({ ...location, inside: [...location.inside, kind.logName(name)] });
 }
 
 /** Reads all of an export. Rejects with LimitReached or an I/O error. */

@@ -1,8 +1,7 @@
-import { isRotatedByLogger } from '../../formats/detect.ts';
 import { cached } from '../../log/cached.ts';
 import { recogniseFile } from '../../passes/recogniseFile.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
-import { csvExportIn } from '../archives/exports.ts';
+import { documentExportIn } from '../archives/exports.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import type { LogReader, OpenedLog } from '../logReader.ts';
 
@@ -32,10 +31,8 @@ export const asLines = cached(({ name, source, path, headBytes }: Candidate) =>
   recogniseFile(name, source, path, headBytes),
 );
 
-/** What a file is as a CSV export. */
-export const asCsv = cached((file: Candidate) =>
-  isRotatedByLogger(file.name) ? undefined : csvExportIn(file),
-);
+/** What a file is as a JSON or CSV export. */
+export const asExport = cached((file: Candidate) => documentExportIn(file));
 
 type Result = LogFile | Unusable | undefined;
 

@@ -8,7 +8,6 @@ import {
   unsupportedFormatAdvice,
 } from '../../decoders/unpack/archiveFormat.ts';
 import { MANIFEST_NAME, parseManifest } from '../../zookeeper/collection.ts';
-import { jsonExportIn } from '../archives/exports.ts';
 import { isNote } from '../discover.ts';
 import {
   countFences,
@@ -17,7 +16,7 @@ import {
   mayBeNotes,
   notesTooLargeText,
 } from '../excerpts/notesLog.ts';
-import { asCsv, asLines, knownFile, type Recogniser } from './candidate.ts';
+import { asExport, asLines, knownFile, type Recogniser } from './candidate.ts';
 
 export const archive: Recogniser = ({ uri, fingerprint, headBytes }) => {
   const format = archiveFormatOf(headBytes.subarray(0, MAGIC_BYTES));
@@ -28,9 +27,12 @@ export const archive: Recogniser = ({ uri, fingerprint, headBytes }) => {
   return { uri, problem: 'foreign', reason, fingerprint };
 };
 
-export const jsonExport: Recogniser = (file) => {
-  const found = jsonExportIn(file);
-  return found && knownFile(file, found);
+/** Takes an export whose lines cannot be read one by one. */
+export const wholeExport: Recogniser = (file) => (asExport(file)?.isRefused ? anyExport(file) : undefined);
+
+export const anyExport: Recogniser = (file) => {
+  const { isRefused: _isRefused, reason, ...found } = asExport(file) ?? {};
+  return reason === undefined ? undefined : knownFile(file, { reason, ...found });
 };
 
 export const collectionManifest: Recogniser = (file) => {
@@ -56,14 +58,4 @@ export const oversizedNotes: Recogniser = async (file) => {
   const isNotes =
     hasSeveralBlocks || isOnlyMarkdown || (onlyQuotesLog && mayBeNotes(file.name, file.headBytes));
   return isNotes ? knownFile(file, { reason: notesTooLargeText(), isOverLimit: true }) : undefined;
-};
-
-export const oversizedCsv: Recogniser = (file) => {
-  const csv = asCsv(file);
-  return csv?.isRefused ? knownFile(file, { reason: csv.reason, isOverLimit: true }) : undefined;
-};
-
-export const csvExport: Recogniser = (file) => {
-  const csv = asCsv(file);
-  return csv && knownFile(file, csv);
 };

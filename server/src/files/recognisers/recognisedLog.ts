@@ -16,7 +16,7 @@ export function recognisedLog(
     namingPath,
     ...opened
   }: Omit<OpenedLog, 'dialect'> &
-    Pick<LogFile, 'uri' | 'looksWrapped' | 'isUnsorted' | 'stated' | 'outputs'> & {
+    Pick<LogFile, 'uri' | 'looksWrapped' | 'shortfall' | 'stated' | 'outputs'> & {
       namingPath: string | undefined;
     },
   recognition: Recognised,

@@ -13,7 +13,7 @@ import { textSource } from '../../reading/source/byteSource.ts';
 import { hasLogName, isOnlyThreadDump } from '../excerpts/notesLog.ts';
 import type { LogFile } from '../logFile.ts';
 import { withParts } from '../withParts.ts';
-import { asCsv, type Candidate, type Recogniser } from './candidate.ts';
+import { asExport, type Candidate, type Recogniser } from './candidate.ts';
 import { foreignFile, supportedLog } from './textLogs.ts';
 
 export const restoredPaste: Recogniser = async (file) => {
@@ -23,7 +23,7 @@ export const restoredPaste: Recogniser = async (file) => {
   const document = head.lines;
   if (isConfiguration(head) || isOnlyThreadDump(document)) return undefined;
   const lines = restoredLog(document, { keepsRemarks: hasLogName(name) });
-  if (!lines || asCsv(file)) return undefined;
+  if (!lines || asExport(file)) return undefined;
   const restored = withText(file, inPlace(lines));
   const inDocument = (log: LogFile): LogFile => {
     const recognition = { ...log.recognition, isRestored: true as const };

@@ -2,28 +2,31 @@
 import { dirname, join } from 'node:path';
 import { t } from '#translate';
 import { detectGenericLog, looksWrapped, type Recognised, statedIn } from '../../formats/detect.ts';
+import { journalModeAdvice } from '../../formats/exports.ts';
 import type { Stated } from '../../log/wrapping.ts';
 import { tryReadHead } from '../../passes/recogniseFile.ts';
 import { SMALL_BYTES } from '../../passes/sampleLines.ts';
-import { isTooLargeToOrder, orderedUri, whyHostsAreMissing } from '../archives/exports.ts';
+import { type Export, lineExportIn, tooLargeText, whyHostsAreMissing } from '../archives/exports.ts';
 import { describeForeign } from '../attachment.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import { type LinesOfServer, logsInFile, serversInFile } from '../serversInFile.ts';
 import { wrappedOutputsIn } from '../wrappedOutputs.ts';
-import { asCsv, asLines, type Candidate, knownFile, type Recogniser } from './candidate.ts';
+import { asExport, asLines, type Candidate, knownFile, type Recogniser } from './candidate.ts';
 import { recognisedLog } from './recognisedLog.ts';
 
 export const supportedLog: Recogniser = async (file) => {
   const { head, verdict } = await asLines(file);
   if (!('found' in verdict)) return undefined;
   const { found } = verdict;
-  const convertedUri = asCsv(file)?.convertedUri ?? (await orderedUri(file, found));
+  const exported = asExport(file) ?? (await lineExportIn(file, found));
+  const convertedUri = exported?.convertedUri;
   const isOneSource = found.dialect.catalogue && !(found.parts ?? found.standIn);
   const maySplit = isOneSource && convertedUri === undefined;
   const servers = maySplit ? await serversInFile(file.source, head, file.headBytes, found.dialect) : [];
-  const mayLackHosts = isOneSource && !found.collector && servers.length === 0 && !asCsv(file);
+  const mayLackHosts = isOneSource && !found.collector && servers.length === 0 && !asExport(file);
   const reason = mayLackHosts ? await whyHostsAreMissing(head, file.source) : undefined;
-  if (reason === undefined) return withConvertedUri(await createLog(file, found, servers), convertedUri);
+  if (reason === undefined)
+    return withConvertedUri(await createLog(file, found, servers, exported), convertedUri);
   return asOtherLog(file, detectGenericLog(head), {
     reason,
     ...(convertedUri !== undefined && { convertedUri }),
@@ -45,19 +48,15 @@ export async function foreignFile(file: Candidate): Promise<Unusable> {
   const { head, verdict } = await asLines(file);
   const refusals = 'refusals' in verdict ? verdict.refusals : [];
   const generic = detectGenericLog(head);
-  const convertedUri = generic && (await orderedUri(file, generic));
-  if (convertedUri !== undefined)
-    return asOtherLog(file, generic, {
-      reason: t('the lines are out of order, so they are read from a sorted copy'),
-      convertedUri,
-    });
+  const exported = generic && (await lineExportIn(file, generic));
+  if (exported?.convertedUri !== undefined) return asOtherLog(file, generic, exported);
   const output = asOutput(file);
   return {
     uri: file.uri,
     problem: 'foreign',
     fingerprint: file.fingerprint,
     ...describeForeign(output, head, refusals, generic !== undefined, wrappedOutputsIn(output, head)[0]),
-    ...(generic && { genericLog: await createLog(file, generic) }),
+    ...(generic && { genericLog: await createLog(file, generic, [], exported) }),
   };
 }
 
@@ -71,12 +70,15 @@ async function createLog(
   file: Candidate,
   recognition: Recognised,
   servers: readonly LinesOfServer[] = [],
+  exported?: Export,
 ): Promise<LogFile> {
   const { uri, path, namingPath, fingerprint, source, access, reader } = file;
   const { head, firstLines = head } = await asLines(file);
   const parts = logsInFile(head, recognition, servers);
   const needsSample = source.size > SMALL_BYTES && parts.some((part) => part.recognition.dialect.prefix);
   const mayWrapOutputs = recognition.dialect.catalogue && parts.length > 0;
+  const advice = journalModeAdvice(firstLines);
+  const isUnsorted = exported?.isOverLimit && !asExport(file);
   const opened = {
     uri,
     path,
@@ -85,8 +87,10 @@ async function createLog(
     size: source.size,
     ...access,
     sample: needsSample ? head : undefined,
-    looksWrapped: looksWrapped(firstLines, recognition),
-    isUnsorted: await isTooLargeToOrder(file, recognition),
+    looksWrapped: advice === undefined && looksWrapped(firstLines, recognition),
+    shortfall:
+      (recognition.dialect.catalogue && advice) ??
+      (isUnsorted ? t('the lines are out of order, and {0}', tooLargeText()) : undefined),
     stated: (await dockerContainerOf(path)) ?? statedIn(head, recognition),
     outputs: mayWrapOutputs ? wrappedOutputsIn(asOutput(file), head, parts) : undefined,
   };

@@ -47,6 +47,7 @@ export const chainCollectors =
       stated: unwrapped.stated ?? outerLine.stated,
       isRecord: unwrapped.isRecord ?? outerLine.isRecord,
       collectedAt: unwrapped.collectedAt ?? outerLine.collectedAt,
+      localDate: unwrapped.localDate ?? outerLine.localDate,
     };
   };
 

@@ -1,6 +1,7 @@
 import { ZERO } from '../../log/ascii.ts';
 import { cachedByText } from '../../log/cached.ts';
 import type { DayOrder } from '../../log/format.ts';
+import { SYSLOG_DAY } from '../../log/syslogHeader.ts';
 import { englishMonth, monthNamed } from '../../protocol/times/monthNames.ts';
 
 /** A date format used in logs. */
@@ -138,6 +139,19 @@ const YEAR_LAST =
 
 /** The placeholder for a missing year. It is a leap year, so that February 29 is valid. */
 export const PLACEHOLDER_YEAR = 2000;
+
+const SYSLOG_FIELDS = /^ ?([^ .]+)\.? {1,2}(\d\d?) (\d\d?:.*)$/;
+
+/** The style of a traditional syslog, in any locale: `Oct 24 10:32:31`, `10月 24 10:32:31`. */
+export const SYSLOG_STYLE: DateStyle = {
+  source: `${SYSLOG_DAY} ${TIME}`,
+  isYearless: true,
+  isStyleOf: (text) => SYSLOG_FIELDS.test(text),
+  read(text) {
+    const [, month = '', day, time = ''] = SYSLOG_FIELDS.exec(text) ?? [];
+    return dateAt(PLACEHOLDER_YEAR, monthOf(month), Number(day), time);
+  },
+};
 
 /** Creates a style whose three numbers may be in several orders. By itself, it reads the first. */
 export function inAnyOrder(

@@ -13,8 +13,8 @@ const TOTAL =
   /"hits" ?: ?\{\s{0,80}"total" ?: ?(?:\{\s{0,80}"value" ?: ?)?(\d{1,15})(,\s{0,80}"relation" ?: ?"gte")?|"recordsMatched" ?: ?(\d{1,15})/;
 /** The title of Grafana's download. */
 const LIMIT_REACHED = /^Line limit: "?\d{1,9} reached/m;
-/** The default and usual limits of Kibana, Elasticsearch, Grafana, Loki, CloudWatch and Splunk. */
-const USUAL_LIMITS = new Set([500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000]);
+/** The default and usual limits of Kibana, Elasticsearch, Grafana, Loki, VictoriaLogs, CloudWatch and Splunk. */
+const USUAL_LIMITS = new Set([30, 50, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000]);
 
 /** Says that an export with `count` entries was cut at a limit. `ends` are its first and last lines. */
 export function cutText(ends: string, count: number): string | undefined {

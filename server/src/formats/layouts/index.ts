@@ -1,5 +1,6 @@
 import type { FileHead, Recognition } from '../../log/format.ts';
 import { isOffset } from '../../log/zone.ts';
+import { shortenedSources, withFullSources } from './checkSources.ts';
 import {
   type LogCollector,
   hasContent,
@@ -8,8 +9,10 @@ import {
   sourceOfProgram,
   splitSource,
 } from './collector.ts';
-import { withCollectorDates } from './collectorDates.ts';
+import { collectorDateOf, withCollectorDates } from './collectorDates.ts';
 import { layoutsIn } from './configuration.ts';
+import { SYSLOG_STYLE } from './dates.ts';
+import { labelCollector } from './labels.ts';
 import type { Layout } from './layout.ts';
 import { firstMatching, learnCollector } from './learnCollector.ts';
 import { learnLayout } from './learnLayout.ts';
@@ -21,6 +24,7 @@ import {
   createNormaliser,
   type UsualLevel,
 } from './normalise.ts';
+import { syslogCollector } from './syslogCollector.ts';
 import { isSourcePrefix, outerWrapperOf, sourceFilter } from './wrappers.ts';
 
 /** How many header lines are used to learn a layout. */
@@ -52,6 +56,8 @@ interface Guess {
   readonly isHeader: (text: string) => boolean;
   readonly layoutOf: (headers: readonly string[]) => Layout | undefined;
   readonly needsWholeLines?: true;
+  /** A line whose date is the collector's, if all dates are. */
+  readonly datedLine?: UnwrappedLine;
 }
 
 /** Yields the possible interpretations of a file, the most trustworthy first. */
@@ -79,8 +85,18 @@ function* guessesFor({ lines, configurations = [] }: FileHead): Generator<Guess>
   if (!collector) return;
   const inferred = { isHeader: (text: string) => loggerTextStart(text) === 0, layoutOf: learnLayout };
   yield { ...inferred, collector };
-  if (lines.slice(0, MAX_HEADERS).some((line) => collector(line).collectedAt !== undefined))
-    yield { ...inferred, collector: withCollectorDates(collector), needsWholeLines: true };
+  // No prefix is learned from the lines of a syslog that have no year anywhere.
+  for (const wrapper of outerWrapperOf(lines) === syslogCollector
+    ? [collector, syslogCollector]
+    : [collector]) {
+    const datedLine = lines
+      .slice(0, MAX_HEADERS)
+      .map(wrapper)
+      .find((line) => !Number.isNaN(collectorDateOf(line).wall));
+    if (!datedLine) continue;
+    yield { ...inferred, collector: withCollectorDates(wrapper), needsWholeLines: true, datedLine };
+    break;
+  }
   const hasLevels = lines.filter((line) => LEVEL.test(line)).length * 10 > lines.length;
   const withoutLevels = hasLevels ? undefined : learnCollector(lines, dateStart);
   if (withoutLevels)
@@ -92,8 +108,13 @@ function interpret(
   lines: readonly string[],
   usualLevel: UsualLevel,
 ): Interpretation | undefined {
-  const { collector, layoutOf } = guess;
+  const { layoutOf, datedLine } = guess;
   const isHeader = ({ text }: UnwrappedLine): boolean => guess.isHeader(text);
+  // logcli leaves out the labels that the lines of one batch share.
+  const mayShortenSources = outerWrapperOf(lines) === labelCollector;
+  const fullSources = shortenedSources(mayShortenSources ? lines.map(guess.collector).filter(isHeader) : []);
+  const collector = fullSources.size > 0 ? withFullSources(guess.collector, fullSources) : guess.collector;
+  const isYearless = SYSLOG_STYLE.isStyleOf(datedLine?.localDate ?? '');
   const unwrapped = lines.map(collector);
   const first = unwrapped.findIndex(isHeader);
   if (first < 0) return undefined;
@@ -138,9 +159,12 @@ function interpret(
     return [
       {
         name: names[index] ?? '',
-        normaliser: { ...normaliser, hasDefaultLayout },
+        normaliser: { ...normaliser, hasDefaultLayout, isYearless },
         texts,
-        isOwn: sourceFilter(collector, sourceId, lines),
+        isOwn:
+          fullSources.size > 0
+            ? (line) => collector(line).source === sourceId
+            : sourceFilter(collector, sourceId, lines),
       },
     ];
   });

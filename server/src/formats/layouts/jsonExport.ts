@@ -74,14 +74,19 @@ function insightsField(name: unknown, value: unknown): JsonValue[] {
 /** Reads a record, a scope or a resource of OTLP. A time of 0 is unknown. */
 function otlpFields({ attributes, body, name, ...others }: Readonly<Record<string, unknown>>): JsonValue[] {
   const textOf = (value: unknown): unknown => asObject(value)['stringValue'];
+  const pairsIn = (list: unknown): JsonValue[] =>
+    asArray(list)
+      .map(asObject)
+      .flatMap(({ key, value }) => textField(key, textOf(value)));
+  // The journald receiver makes the whole entry the body.
+  const inBody = pairsIn(asObject(asObject(body)['kvlistValue'])['values']);
   return [
+    ...inBody,
     ...Object.entries(others).flatMap(([key, value]) => (value === '0' ? [] : textField(key, value))),
     // A blank line has an empty body.
     ...(body === undefined ? [] : [createField('body', textField('', textOf(body))[0]?.text ?? '')]),
     ...textField('scope.name', name),
-    ...asArray(attributes)
-      .map(asObject)
-      .flatMap(({ key, value }) => textField(key, textOf(value))),
+    ...pairsIn(attributes),
   ];
 }
 

@@ -32,6 +32,8 @@ export interface LineNormaliser {
   readonly unwrap?: LogCollector;
   /** Whether the lines differ from the default layout only by a prefix that names their source. */
   readonly hasDefaultLayout?: boolean;
+  /** Whether the dates come from a collector that writes no year. */
+  readonly isYearless?: boolean;
   /** Reads only the timestamp of a line. */
   readonly stampOn: (line: string) => number;
   /** Reads only the level of a header line. */

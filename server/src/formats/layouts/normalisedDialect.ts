@@ -24,6 +24,7 @@ export function normalisedDialect(dialect: Dialect, name: string, normaliser: Li
     name,
     ...(writtenOffset === undefined ? {} : { timeBase: 'utc', writtenOffset }),
     ...(unwrap && { unwrap }),
+    ...(normaliser.isYearless && { isYearless: true }),
     headerFinder: () =>
       normaliser.hasDefaultLayout
         ? new QuickStamps(headerFinderOf(normaliser), unwrap, ' [myid:1] - INFO  ['.length)

@@ -1,7 +1,7 @@
 import { escapeRegExp } from '../../log/escapeRegExp.ts';
-import { SYSLOG_DAY } from '../../log/syslogHeader.ts';
+import { areLineIds, isSourceName } from './checkSources.ts';
 import type { LogCollector } from './collector.ts';
-import { ANY_DATE, type DateStyle, LETTERS, styleOf } from './dates.ts';
+import { ANY_DATE, type DateStyle, LETTERS, styleOf, SYSLOG_STYLE } from './dates.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 
 type PieceKind = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'punctuation';
@@ -44,11 +44,7 @@ function splitPrefix(prefix: string): PrefixPiece[] {
   return pieces;
 }
 
-/** A date without its year, as syslog writes it. */
-const SYSLOG_DATE = new RegExp(String.raw`(?<!\w)${SYSLOG_DAY} \d\d:\d\d:\d\d(?:\.\d{1,9})?`, 'g');
-
-/** Words that name a stream or mark a partial line (`F`, `P`), and do not identify a source. */
-const NOT_A_SOURCE = /^(?:stdout|stderr|[FP])$/;
+const SYSLOG_DATE = new RegExp(String.raw`(?<!\w)${SYSLOG_STYLE.source}`, 'g');
 
 /** A matching line of `grep -Hn`: `FILE:LINE:`. */
 const GREP_MATCH = /^([^\s:]{1,300}):\d{1,12}:/;
@@ -89,7 +85,8 @@ export function learnPrefix(
   }
   const [shape = '', examples = []] = [...shapes].sort((a, b) => b[1].length - a[1].length)[0] ?? [];
   if (shape === '' || examples.length * 2 < headerCount) return undefined;
-  return new Prefix(examples.map((pieces) => pieces.filter(({ kind }) => kind !== 'colour')));
+  const withoutColours = examples.map((pieces) => pieces.filter(({ kind }) => kind !== 'colour'));
+  return new Prefix(withoutColours, allLines);
 }
 
 /**
@@ -98,18 +95,15 @@ export function learnPrefix(
  */
 export class Prefix {
   readonly #pattern: RegExp;
-  /**
-   * The date style of each group of the pattern: `syslog` for a date without a year, and undefined for a
-   * word.
-   */
-  readonly #groups: readonly (DateStyle | 'syslog' | undefined)[];
+  /** What each group of the pattern holds: a date in some style, a part of the source, or an id of the line. */
+  readonly #groups: readonly (DateStyle | 'source' | 'id')[];
 
   /** Whether the prefix ends with the opening quotation mark of a CSV cell. */
   readonly opensCell: boolean;
 
-  constructor(examples: readonly (readonly PrefixPiece[])[]) {
+  constructor(examples: readonly (readonly PrefixPiece[])[], lines: readonly string[]) {
     const [first = []] = examples;
-    const groups: (DateStyle | 'syslog' | undefined)[] = [];
+    const groups: (DateStyle | 'source')[] = [];
     const sources = first.map(({ kind, text }, index) => {
       const texts = new Set(examples.map((pieces) => pieces[index]?.text ?? ''));
       switch (kind) {
@@ -126,14 +120,13 @@ export class Prefix {
         case 'number':
           return '\\d+(?!\\d)';
         case 'date':
-          groups.push(styleOf(text) ?? 'syslog');
+          groups.push(styleOf(text) ?? SYSLOG_STYLE);
           return `(${styleOf(text)?.source ?? SYSLOG_DATE.source})`;
         default:
-          groups.push(undefined);
+          groups.push('source');
           return first[index + 1]?.kind === 'blank' ? '(\\S+)' : `(${sourceNamePattern(texts)})`;
       }
     });
-    this.#groups = groups;
     this.opensCell = first.at(-1)?.text === '"';
     const steps = sources.map((source) => `${source}${COLOUR}*`);
     // In a system log, some programs have no process id.
@@ -142,6 +135,11 @@ export class Prefix {
     );
     if (pid > 0) steps.splice(pid, 3, `(?:${steps.slice(pid, pid + 3).join('')})?`);
     this.#pattern = new RegExp(`^${COLOUR}*${steps.join('')}`, 'u');
+    const matches = lines.map((line) => this.#pattern.exec(line));
+    const wordsIn = (group: number): string[] => matches.flatMap((match) => match?.[group + 1] ?? []);
+    this.#groups = groups.map((kind, group) =>
+      kind === 'source' && areLineIds(wordsIn(group)) ? 'id' : kind,
+    );
   }
 
   isOn(line: string): boolean {
@@ -154,11 +152,14 @@ export class Prefix {
     if (!match) return { text: line, columnOf: (index) => index, source: '' };
     const words: string[] = [];
     let collectedAt: number | undefined;
-    this.#groups.forEach((style, index) => {
+    let localDate: string | undefined;
+    this.#groups.forEach((kind, index) => {
       const text = match[index + 1] ?? '';
-      if (style === undefined && !NOT_A_SOURCE.test(text)) words.push(text);
-      const date = typeof style === 'object' ? style.read(text) : undefined;
-      if (date?.offset !== undefined) collectedAt = date.wall - date.offset * 60_000;
+      if (kind === 'source' && isSourceName(text)) words.push(text);
+      if (typeof kind === 'string') return;
+      const { wall, offset } = kind.read(text);
+      if (offset === undefined) localDate = text;
+      else collectedAt = wall - offset * 60_000;
     });
     const { length } = match[0];
     return {
@@ -166,6 +167,7 @@ export class Prefix {
       columnOf: (index) => length + index,
       source: words.join(' '),
       collectedAt,
+      localDate,
     };
   };
 }

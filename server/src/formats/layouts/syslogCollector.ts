@@ -11,6 +11,7 @@ export const syslogCollector: LogCollector = (line) => {
   if (!parts) return plainLine(line);
   const { date, host, tag } = parts;
   const { text, columnOf } = withLineBreaks(parts.text);
+  const collectedAt = instantOf(date) || undefined;
   return {
     text,
     columnOf(index) {
@@ -20,7 +21,8 @@ export const syslogCollector: LogCollector = (line) => {
     source: `${host} ${tag}`.trim(),
     stated: { host: host.startsWith('localhost') ? undefined : host, program: tag, isHostname: true },
     isRecord: true,
-    collectedAt: instantOf(date) || undefined,
+    collectedAt,
+    localDate: collectedAt === undefined ? date : undefined,
   };
 };
 

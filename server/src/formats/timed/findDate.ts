@@ -1,4 +1,4 @@
-import { LOCAL_MONTH, SYSLOG_DAY } from '../../log/syslogHeader.ts';
+import { LOCAL_MONTH } from '../../log/syslogHeader.ts';
 import {
   dateAt,
   type DateStyle,
@@ -7,6 +7,7 @@ import {
   monthOf,
   PLACEHOLDER_YEAR,
   styleOf,
+  SYSLOG_STYLE,
   TIME,
 } from '../layouts/dates.ts';
 
@@ -50,8 +51,7 @@ function styleWith(source: string, fields: RegExp, order: string): DateStyle {
 
 /** The styles of a host's tools, which follow its locale. No server writes them. */
 const HOST_STYLES: readonly DateStyle[] = [
-  // Oct 24 10:32:31, 10月 24 10:32:31
-  styleWith(`${SYSLOG_DAY} ${TIME}`, /^ ?([^ .]+)\.? {1,2}(\d\d?) (.*)$/, 'mdt'),
+  SYSLOG_STYLE,
   // glog's I1024 10:32:31.123456
   styleWith(String.raw`(?<=\b[IWEFD])\d{4} ${TIME}`, /^(\d\d)(\d\d) (.*)$/, 'mdt'),
   // [二 10月 24 10:32:31 2023], from dmesg -T

@@ -28,7 +28,16 @@ import {
   spanOfTimes,
 } from './sampledStamps.ts';
 import { clockOfUnfolded, unfoldedLog } from './unfold.ts';
-import { addYears, needsYearCount, withCountedYears, withYears, yearReason, yearsToAdd } from './years.ts';
+import {
+  addYears,
+  hasFullDates,
+  needsYearCount,
+  withAssumedYears,
+  withCountedYears,
+  withYears,
+  yearReason,
+  yearsToAdd,
+} from './years.ts';
 import type { ServerOfLog } from './zones.ts';
 
 const CONCURRENCY = 8;
@@ -60,7 +69,10 @@ export async function dateOtherLogs(
       const clock = clocks.get(log.uri);
       return clock ? { log, clock } : [];
     });
-  const serverLogs = withClocks(logs.filter((log) => log.dialect.catalogue && hasFullDates(log)));
+  const withYearsKnown = await withAssumedYears(logs, others);
+  const serverLogs = withClocks(
+    withYearsKnown.filter((log) => log.dialect.catalogue && (hasFullDates(log) || log.dialect.restamp)),
+  );
   const needsServers = others.some(
     ({ dialect }) => dialect.timeBase === 'local' || (dialect.dayOrders ?? dialect.zoneAbbreviation),
   );
@@ -152,9 +164,6 @@ async function settleDayOrders(
 }
 
 const folderOf = ({ path, uri }: LogFile): string => serverFolderOf(path ?? uri);
-
-const hasFullDates = ({ dialect: { timeBase, isYearless } }: LogFile): boolean =>
-  !isYearless && (timeBase === 'local' || timeBase === 'utc');
 
 /** Returns the time that each log covers with its rotated files. */
 async function spansOfRotations(logs: readonly LogWithClock[]): Promise<Span[]> {

@@ -1,10 +1,12 @@
 import { t } from '#translate';
+import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { blockAt } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { cached, cachedByKey } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import { type Span, type Stamp, stamp } from '../../log/instant.ts';
 import { DAY_MS } from '../../protocol/units.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import { restampedLog } from './restampedLog.ts';
 
 const YEAR_MS = 365 * DAY_MS;
@@ -124,4 +126,28 @@ export async function withCountedYears(log: LogFile, others: readonly Span[]): P
   const restamp = (at: Stamp, line: number): Stamp =>
     addYears(at, years + (wraps.findLast((wrap) => wrap.line <= line)?.years ?? 0));
   return countedLogs(log, String(years), () => Promise.resolve(restampedLog(log, restamp)));
+}
+
+const CONCURRENCY = 8;
+const MAX_REFERENCES = 50;
+
+export const hasFullDates = ({ dialect }: LogFile): boolean =>
+  !dialect.isYearless && (dialect.timeBase === 'local' || dialect.timeBase === 'utc');
+
+const lacksYears = ({ dialect }: LogFile): boolean => dialect.isYearless === true && !dialect.restamp;
+
+/** Gives the server logs that a syslog dated the years of the other logs, or else the latest possible. Never rejects. */
+export async function withAssumedYears(
+  logs: readonly LogFile[],
+  otherLogs: readonly LogFile[],
+): Promise<readonly LogFile[]> {
+  if (!logs.some(lacksYears)) return logs;
+  const references = [...logs, ...otherLogs].filter(hasFullDates).slice(0, MAX_REFERENCES);
+  const starts = await mapConcurrently(references, CONCURRENCY, (log) =>
+    firstStampOf(log).catch(() => undefined),
+  );
+  const others = starts.flatMap((at) => (at === undefined ? [] : { from: at, to: at }));
+  return mapConcurrently(logs, CONCURRENCY, async (log) =>
+    lacksYears(log) ? withCountedYears(log, others).catch(() => log) : log,
+  );
 }

@@ -77,9 +77,14 @@ function isBorrowed(log: LogFile, { zone, zoneSpan, isFromHost }: Clock): boolea
 function clockOf(log: LogFile, evidence: ZoneEvidence, node: string | undefined, settings: Settings): Clock {
   const offsetMs = settingOfLog(settings.offsets, log, node)?.value ?? 0;
   const { brief, zoneSpan, isFromHost, ...zone } = zoneOf(log, evidence, node, settings);
+  const hasAssumedYear = log.dialect.isYearless && !isFromOtherProgram(log);
+  const reason = [zone.reason, ...(hasAssumedYear ? [t('its dates have no year, so one is assumed')] : [])];
   const clock = clockOfUnfolded(
     log,
-    (log.dialect.timeBase === 'local' ? localClock : utcClock)(zone, offsetMs),
+    (log.dialect.timeBase === 'local' ? localClock : utcClock)(
+      { ...zone, reason: reason.join(t('; ')) },
+      offsetMs,
+    ),
   );
   const undated = log.dating && 'refusal' in log.dating ? log.dating.refusal : undefined;
   return {

@@ -7,6 +7,7 @@ import type { Clock, ZoneSource } from '../../log/clock.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { buildTimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { withAssumedYears } from '../clocks/years.ts';
 import { clocksOf, type ServerOfLog } from '../clocks/zones.ts';
 import { nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
@@ -25,19 +26,20 @@ const MAX_PLUS_MINUS_MS = 10_000;
 const MAX_SERVER_BYTES = 256e6;
 
 /**
- * Dates the logs that have only JVM uptimes, and returns all logs in their original order.
+ * Dates the logs that have only JVM uptimes or no years, and returns all logs in their original order.
  *
  * The JVM's start time comes from the log's own lines, its rotation set, or the starts in the server's
  * ZooKeeper log. A log that cannot be dated records the reason. Unreadable logs provide no evidence. Until
  * the `owners` are known, folders identify the servers. Rejects with the signal's reason.
  */
 export async function dateLogs(
-  logs: readonly LogFile[],
+  given: readonly LogFile[],
   settings: Settings,
   signal?: AbortSignal,
   owners?: ServerOfLog,
   otherLogs: readonly LogFile[] = [],
 ): Promise<LogFile[]> {
+  const logs = await withAssumedYears(given, otherLogs);
   const undated = logs.filter((log) => log.dialect.timeBase === 'uptime');
   if (undated.length === 0) return [...logs];
   const names = nodeNames(logs);

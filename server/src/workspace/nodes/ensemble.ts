@@ -10,6 +10,7 @@ import type { ClientLog } from '../clients/clientLog.ts';
 import { type ClockOptions, resolveClocks } from '../clocks/datedLogs.ts';
 import type { ServerOfLog } from '../clocks/zones.ts';
 import { alsoForCopies, distinctFiles } from '../copies/distinctLogs.ts';
+import { withAssumedYears } from '../clocks/years.ts';
 import { dateLogs } from '../dating/dating.ts';
 import { AddressBook } from './addressBook.ts';
 import { roleHistoriesOf } from './roleHistories.ts';
@@ -75,18 +76,19 @@ export async function initialRoster(
   sources: RosterSources,
   { maxDecompressedBytes = Infinity, ...control }: TaskControl & EnsembleLimits = {},
 ): Promise<{ readonly logs: readonly LogFile[]; readonly roster: Roster }> {
+  const withYears = await withAssumedYears(sources.logs, sources.otherLogs ?? []);
   const roster = await rosterOf(
-    { ...sources, logs: withinDecompressionLimit(sources.logs, maxDecompressedBytes) },
+    { ...sources, logs: withinDecompressionLimit(withYears, maxDecompressedBytes) },
     control,
   );
   const logs = await dateLogs(
-    sources.logs,
+    withYears,
     sources.settings,
     control.signal,
     serversOf(roster),
     sources.otherLogs,
   );
-  return { logs, roster: areSame(logs, sources.logs) ? roster : withLogs(roster, logs) };
+  return { logs, roster: areSame(logs, withYears) ? roster : withLogs(roster, logs) };
 }
 
 /** Replaces the logs of a roster with their dated versions. */
