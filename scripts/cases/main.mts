@@ -6,6 +6,7 @@ import { parseArgs } from 'node:util';
 import { build, buildCommit } from './builds.ts';
 import { type Case, CASES_FOLDER, listCases } from './caseFiles.ts';
 import { judgeViews, SETS_WITH_ALL_VIEWS } from './checks/views.ts';
+import { judgeZones, SETS_WITH_ALL_ZONES } from './checks/zones.ts';
 import { compare } from './compare.ts';
 import { LanguageServers } from './languageServer.ts';
 import { caseOfEntry, parseKnownFailures, report } from './report.ts';
@@ -19,6 +20,7 @@ Judges the answers about the cases in test/cases.
   --compare COMMIT  Show how the answers differ from those of COMMIT. Also takes ./FOLDER with any logs
   --reworded        Also check that nothing else changes when every text of ours is replaced by another
   --all-views       Compare the terminal, Correlate and the report with the list in every set
+  --all-zones       Compare the findings in three time zones of the reader in every set
   --commit COMMIT   Use COMMIT instead of the working tree
   --extract FOLDER  Only write the logs of the cases into FOLDER`;
 
@@ -34,8 +36,7 @@ const caseOfFolder = (folder: string): Case => ({
 async function judgeAll(
   cases: readonly Case[],
   dist: string,
-  rewords = false,
-  allViews = false,
+  { rewords = false, allViews = false, allZones = false },
 ): Promise<number> {
   const known = parseKnownFailures(readFileSync(join(CASES_FOLDER, 'knownFailures.txt'), 'utf8'));
   // This throws if a listed case does not exist.
@@ -46,7 +47,10 @@ async function judgeAll(
   await visitCases(cases, dist, async (each, product) => {
     const failures = await judge(each.truth, product);
     const isThorough = allViews || SETS_WITH_ALL_VIEWS.includes(dirname(each.name));
-    results.set(each.name, [...failures, ...(await judgeViews(product, editors, isThorough))]);
+    failures.push(...(await judgeViews(product, editors, isThorough)));
+    if (allZones || SETS_WITH_ALL_ZONES.includes(dirname(each.name)))
+      failures.push(...(await judgeZones(product)));
+    results.set(each.name, failures);
     if (rewords) plain.set(each, await answersOf(each.truth, product));
   }).finally(() => editors.close());
   const changed = rewords ? await compareReworded(plain, dist) : 0;
@@ -64,6 +68,7 @@ async function main(): Promise<void> {
       extract: { type: 'string' },
       reworded: { type: 'boolean' },
       'all-views': { type: 'boolean' },
+      'all-zones': { type: 'boolean' },
       help: { type: 'boolean' },
     },
     allowPositionals: true,
@@ -82,7 +87,11 @@ async function main(): Promise<void> {
   const dist = values.commit ? join(buildCommit(values.commit), 'dist') : build();
   const count = await (values.compare
     ? compare(cases, dist, values.compare)
-    : judgeAll(cases, dist, values.reworded, values['all-views']));
+    : judgeAll(cases, dist, {
+        rewords: values.reworded === true,
+        allViews: values['all-views'] === true,
+        allZones: values['all-zones'] === true,
+      }));
   if (values.compare) console.log(`${cases.length - count} same, ${count} changed`);
   process.exitCode = count > 0 ? 1 : 0;
 }

@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import { sentences } from '../../advice/step.ts';
 import { isAfterStepBack } from '../../facts/clocks/doubtfulLines.ts';
+import { otherZoneText } from '../../facts/clocks/untiedClients.ts';
 import { votersAt } from '../../facts/history/clusterTimeline.ts';
 import { type History, type Phase, runsWhere } from '../../facts/history/history.ts';
 import { isOnlyGcLogs } from '../../facts/pauses/gcOnlyServers.ts';
@@ -17,6 +18,7 @@ import type { Correlation, EnsembleState } from '../../protocol/correlation.ts';
 import type { FindingAtLine } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
+import { clientOfLog } from '../../workspace/clients/clientLog.ts';
 
 /** An application may take this long to complain about an outage. */
 const LOOK_BACK_MS = 30_000;
@@ -48,6 +50,9 @@ export async function ensembleStateAt(answer: Correlation, history: History): Pr
     const { title, details } = servingState(atMoment, false, answer, history);
     return { ...stopped, resumed: true, title, details: sentences(details, stopped.title, stopped.details) };
   }
+  const client = clientOfLog(pivot.uri, history.cluster.ensemble.clients);
+  const doubt = otherZoneText(client, pivot.instant, history.cluster);
+  if (doubt !== undefined) return stateOf('unknown', t("ZooKeeper's state is unknown."), [doubt], undefined);
   if (isServingThroughout(phases, span)) return servingState(phases, true, answer, history);
   if (isServingThroughout(atMoment, moment)) return servingState(atMoment, false, answer, history);
   const written = answer.writers && (await stateByWrites(moment, history));

@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import { untiedClientNotes } from '../../facts/clocks/untiedClients.ts';
 import { type Cluster, countServers } from '../../facts/cluster.ts';
 import { zoneOfAnswers } from '../../facts/clocks/answerZone.ts';
 import type { Omission } from '../../facts/omissions.ts';
@@ -188,6 +189,7 @@ async function incidentsOfEnsemble(
         : []),
       ...[partialHistoryNote(await diagnosedHistory(cluster)) ?? []].flat(),
       ...(await timeNotes(snapshot, isBrief)),
+      ...untiedClientNotes(cluster),
       ...unseenRolloutNotes(requested, { from, to }),
       ...(await quietServerNotes(cluster)),
       ...(await coverageNotes(cluster, counts, { from, to })),

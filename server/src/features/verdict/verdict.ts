@@ -12,6 +12,7 @@ import type { Cluster } from '../../facts/cluster.ts';
 import type { History } from '../../facts/history/history.ts';
 import { formatNameList } from '../../facts/names.ts';
 import { lossSpansOf } from '../../facts/storage/emptied.ts';
+import { otherZoneText } from '../../facts/clocks/untiedClients.ts';
 import { keptQuorumText } from '../../incidents/impactTexts.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import {
@@ -192,6 +193,7 @@ function stateOf(
   if (!isOfClient && !isOfClients(cause) && !suddenFaultOf(cause)) return undefined;
   const from = startOf(finding);
   const state = stateDuring({ from, to: Math.max(to, from + 1) }, history);
+  if (state?.writes === 'yes' && otherZoneText(clientIn(finding, cluster), from, cluster)) return undefined;
   // What goes on for weeks has little to do with the outages of that time.
   return state?.writes === 'yes' || (isOfClient && !(finding.findingType === 'problem' && finding.unit))
     ? state

@@ -9,6 +9,7 @@ import { writtenZone } from '../clocks/writtenOffsets.ts';
 import type { DatedTable } from '../sessions/creatorRoles.ts';
 import type { ClientSession } from './clientSessions.ts';
 import { creationOf } from './creations.ts';
+import { shiftedExpiry } from './shiftedExpiry.ts';
 
 /** The time zone and offset of a client's clock, measured against the servers' clocks. */
 export interface Alignment {
@@ -18,6 +19,18 @@ export interface Alignment {
   readonly error?: ClockError;
   /** Set if the sessions show the time zone, but not whether the clock is right. */
   readonly isZoneOnly?: true;
+}
+
+interface Client {
+  readonly name: string;
+  readonly sessions: readonly ClientSession[];
+  readonly clock: Clock;
+}
+
+/** What no setting of the user's has decided. */
+interface Allowed {
+  readonly changeZone: boolean;
+  readonly correct: boolean;
 }
 
 /** A server usually logs a new session at most this long before its client does, in ms. */
@@ -41,13 +54,13 @@ const ENDS = new Set(['expired', 'ended', 'closing', 'close-committed', 'expiry-
 
 /**
  * Measures a client's clock from its newest sessions. The servers created each of them between the client's
- * connection attempt and the reply. Returns undefined if the servers' logs show none of them, or if they
- * disagree.
+ * connection attempt and the reply. Without a creation, their ends may show the time zone. Undefined if
+ * the servers' logs show neither, or if the sessions disagree.
  */
 export function alignClient(
-  client: { readonly name: string; readonly sessions: readonly ClientSession[]; readonly clock: Clock },
+  client: Client,
   tables: readonly DatedTable[],
-  allowed: { readonly changeZone: boolean; readonly correct: boolean },
+  allowed: Allowed,
 ): Alignment | undefined {
   const { name, sessions, clock } = client;
   const measured = sessions
@@ -71,10 +84,7 @@ export function alignClient(
     return { ...session, from: session.from + ms, to: session.to + ms };
   });
   const [best] = sharedSessions.sort((a, b) => a.to - b.to);
-  if (!best) {
-    const zone = allowed.changeZone ? zoneBySharedSessions(sessions, clock, tables) : undefined;
-    return zone && { zone, isZoneOnly: true };
-  }
+  if (!best) return alignByEnds(client, tables, allowed);
   const { to } = best;
   const from = Math.max(...sharedSessions.map((session) => session.from));
   if (from - to > MAX_DISAGREEMENT_MS) return undefined;
@@ -83,13 +93,10 @@ export function alignClient(
     : Math.max(to - USUAL_DELAY_MS, Math.min(to, (from + to) / 2));
   const minutes = offsetMinutes(zoneName, best.at + measuredMs);
   const zoneMs = Math.round(measuredMs / ZONE_STEP_MS) * ZONE_STEP_MS;
-  // If the client's time zone is known and the servers' is only assumed, the assumption is at fault.
-  const isServersZoneWrong =
-    best.clock.zone.assumed &&
-    !clock.zone.assumed &&
-    offsetMinutes(best.clock.zone.name, best.at) !== minutes;
   const changesZone =
-    allowed.changeZone && !isServersZoneWrong && Math.abs(minutes + zoneMs / 60_000) <= MAX_ZONE_MINUTES;
+    allowed.changeZone &&
+    !isServersZoneWrong(clock, best.clock, best.at) &&
+    isInUse(minutes + zoneMs / 60_000);
   const shiftMs = changesZone ? zoneMs : 0;
   const isClockRight =
     Math.min(from, to) - MIN_OFFSET_MS <= shiftMs && shiftMs <= Math.max(from, to) + MIN_OFFSET_MS;
@@ -102,28 +109,60 @@ export function alignClient(
     reason: t('from the creation of session {0}, which the servers logged too', session),
     assumed: best.clock.zone.assumed,
   };
-  const offsetText = aheadText(aheadMs, t('the servers'));
-  const note = allowed.correct
-    ? t('The clock of {0} is {1} (corrected).', name, offsetText)
-    : t('The clock of {0} is {1} (not corrected).', name, offsetText);
-  const notes = [t('{0} Measured by the creation of session {1}.', note, session)];
+  const note = t('{0} Measured by the creation of session {1}.', errorText(name, aheadMs, allowed), session);
   return {
     ...(changesZone && (zone.name !== clock.zone.name || clock.zone.assumed) && { zone }),
-    ...(aheadMs !== 0 && {
-      error: { aheadMs, steps: [], isCorrected: allowed.correct, isFromClient: true as const, notes },
-    }),
+    ...(aheadMs !== 0 && { error: clientError(aheadMs, note, allowed) }),
   };
 }
 
-/**
- * Chooses between a client's present time zone, UTC and the servers' by the ends of its sessions.
- * Undefined if none is better than the present one, and that is known.
- */
-function zoneBySharedSessions(
-  sessions: readonly ClientSession[],
-  clock: Clock,
+/** If the client's time zone is known and the servers' is only assumed, the assumption is at fault. */
+const isServersZoneWrong = ({ zone }: Clock, { zone: ofServer }: Clock, at: number): boolean =>
+  ofServer.assumed && !zone.assumed && offsetMinutes(ofServer.name, at) !== offsetMinutes(zone.name, at);
+
+const isInUse = (offset: number): boolean => Math.abs(offset) <= MAX_ZONE_MINUTES;
+
+function errorText(name: string, aheadMs: number, { correct }: Allowed): string {
+  const offsetText = aheadText(aheadMs, t('the servers'));
+  return correct
+    ? t('The clock of {0} is {1} (corrected).', name, offsetText)
+    : t('The clock of {0} is {1} (not corrected).', name, offsetText);
+}
+
+const clientError = (aheadMs: number, note: string, { correct }: Allowed): ClockError => ({
+  aheadMs,
+  steps: [],
+  isCorrected: correct,
+  isFromClient: true,
+  notes: [note],
+});
+
+/** Finds a client's time zone from the ends of its sessions. They show no smaller offset. */
+function alignByEnds(client: Client, tables: readonly DatedTable[], allowed: Allowed): Alignment | undefined {
+  const { name, sessions, clock } = client;
+  const byUsualZones = alignByUsualZones(client, tables, allowed);
+  const expiry = byUsualZones ? undefined : shiftedExpiry(sessions, tables);
+  if (!expiry || !(clock.zone.assumed || expiry.clock.zone.assumed)) return byUsualZones;
+  const { aheadMs, at } = expiry;
+  const session = formatSessionId(expiry.id);
+  const minutes = offsetMinutes(clock.zone.name, at) + aheadMs / 60_000;
+  if (allowed.changeZone && !isServersZoneWrong(clock, expiry.clock, at) && isInUse(minutes)) {
+    const reason = t('from session {0}, which the servers logged too', session);
+    return {
+      zone: { name: formatOffset(minutes), reason, assumed: expiry.clock.zone.assumed },
+      isZoneOnly: true,
+    };
+  }
+  const note = t('{0} Measured by the expiry of session {1}.', errorText(name, aheadMs, allowed), session);
+  return { error: clientError(aheadMs, note, allowed), isZoneOnly: true };
+}
+
+/** Chooses between a client's present time zone, UTC and the servers'. Undefined if no end of a session fits one. */
+function alignByUsualZones(
+  { sessions, clock }: Client,
   tables: readonly DatedTable[],
-): ZoneSource | undefined {
+  { changeZone }: Allowed,
+): Alignment | undefined {
   const shared = sessions
     .filter(({ id }) => id)
     .slice(-MAX_SESSIONS)
@@ -136,15 +175,18 @@ function zoneBySharedSessions(
     );
   // A guess about the servers must not move a client whose time zone has better evidence.
   const usable = shared.filter(({ server }) => !server.zone.assumed || server.zoneSpan || clock.zone.assumed);
-  for (const name of new Set([clock.zone.name, 'UTC', ...usable.map(({ server }) => server.zone.name)])) {
+  const otherZones = changeZone ? ['UTC', ...usable.map(({ server }) => server.zone.name)] : [];
+  for (const name of new Set([clock.zone.name, ...otherZones])) {
+    const isPresent = name === clock.zone.name;
     const candidate = inZone(clock, { ...clock.zone, name });
-    const match = usable.find(({ stamps, at }) =>
+    const match = (isPresent ? shared : usable).find(({ stamps, at }) =>
       stamps.some((own) => Math.abs(candidate.toInstant(own) - at) <= SAME_TROUBLE_MS),
     );
     if (!match) continue;
-    if (name === clock.zone.name && (match.server.zone.assumed || !clock.zone.assumed)) return undefined;
+    const addsNothing = isPresent && (match.server.zone.assumed || !clock.zone.assumed);
+    if (addsNothing || !changeZone) return { isZoneOnly: true };
     const reason = t('from session {0}, which the servers logged too', formatSessionId(match.id));
-    return { name, reason, assumed: match.server.zone.assumed };
+    return { zone: { name, reason, assumed: match.server.zone.assumed }, isZoneOnly: true };
   }
   return undefined;
 }
@@ -162,7 +204,7 @@ function seasonalZone(
   const periods = sessions.map(({ at, to }) => [
     { from: at, to: at, minutes: offsetMinutes(assumed, at + to) + shiftOf(to) },
   ]);
-  return periods.flat().every(({ minutes }) => Math.abs(minutes) <= MAX_ZONE_MINUTES)
+  return periods.flat().every(({ minutes }) => isInUse(minutes))
     ? writtenZone(periods, false)?.name
     : undefined;
 }

@@ -35,6 +35,8 @@ export interface ClientLog extends DatedLog {
   readonly address: string | undefined;
   /** True if its clock was aligned with the servers' clocks, using a session that both sides logged. */
   readonly isAligned: boolean;
+  /** True if such a session confirms at least its time zone. */
+  readonly sharesSession: boolean;
   /** The time from its first to its last record. */
   readonly span: Interval;
   /** Set if the log has too many client lines. Some lines before this instant were dropped. */

@@ -61,7 +61,9 @@ export async function readClient(
   };
   const partsByLog = logs.map(({ parts, alignment }) =>
     parts.map((part) =>
-      alignment ? { ...part, clock: aligned(part.clock, alignment) } : withProcessClock(part),
+      alignment && !changesNothing(alignment)
+        ? { ...part, clock: aligned(part.clock, alignment) }
+        : withProcessClock(part),
     ),
   );
   const parts = partsByLog.flat();
@@ -102,6 +104,7 @@ export async function readClient(
     address: events.findLast(({ client }) => client)?.client?.replace(/:\d+$/, ''),
     isAligned:
       measured.alignment !== undefined && !measured.alignment.isZoneOnly && error?.isCorrected !== false,
+    sharesSession: logs.some(({ alignment }) => alignment),
     span: { from: instant(Math.min(...starts, ...times)), to: instant(Math.max(...ends, ...times)) },
     ...(dropped.length > 0 && { droppedUntil: instant(Math.max(...dropped)) }),
     gcLogs: gcLogs
@@ -221,6 +224,9 @@ function splitStops(lines: readonly ClientNotice[]): { stops: Span[]; rest: Clie
 
 const withError = (clock: Clock, error: ClockError | undefined): Clock =>
   error ? correctedClock(clock, error) : clock;
+
+const changesNothing = ({ isZoneOnly, zone, error }: Alignment): boolean =>
+  isZoneOnly === true && !zone && !error;
 
 const aligned = (clock: Clock, { zone, error }: Alignment): Clock => ({
   ...withError(zone ? inZone(clock, zone) : clock, error),

@@ -6,7 +6,7 @@ import { dateLogs } from '../dating/dating.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
 import { withMacOffsetsAssumed } from './macOffsets.ts';
-import { withSeasons } from './seasons.ts';
+import { withoutUnseenChanges, withSeasons } from './seasons.ts';
 import { clockOfUnfolded, resolveRepeatedHours } from './unfold.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
@@ -114,7 +114,8 @@ export async function findZones(
     await clocksOf(logs, settings, servers, otherLogs),
     control,
   );
-  return withSeasons(logs, await withMacOffsetsAssumed(logs, clocks), control);
+  const checked = await withoutUnseenChanges(logs, await withMacOffsetsAssumed(logs, clocks), control);
+  return withSeasons(logs, checked, control);
 }
 
 /** Returns the clocks with their errors applied. */

@@ -7,7 +7,7 @@ import { zoneLabel } from '../../protocol/zoneTexts.ts';
 /** A log this close to a server log belongs there: it may show why the server ended or started. */
 const NEAR_SERVER_LOG_MS = 5 * MINUTE_MS;
 /** The UTC offsets that hosts use, in minutes. */
-const OFFSETS = [
+export const HOST_OFFSETS = [
   ...Array.from({ length: 24 }, (_, index) => index - 10),
   ...[-3.5, -2.5, 3.5, 4.5, 5.5, 5.75, 6.5, 9.5, 10.5],
 ].map((hours) => hours * 60);
@@ -37,7 +37,9 @@ export function findTimeDoubt(
     return servers.some((server) => overlapMs(shifted, server) >= ofMs(server) / 2);
   };
   const likely = [0, ...usedOffsets];
-  const touching = [...new Set([...likely, ...OFFSETS])].filter((offset) => overlapsHalf(offset, () => 0));
+  const touching = [...new Set([...likely, ...HOST_OFFSETS])].filter((offset) =>
+    overlapsHalf(offset, () => 0),
+  );
   const good = touching.filter((offset) =>
     overlapsHalf(offset, (server) => Math.min(lengthOf(span), lengthOf(server))),
   );

@@ -2,11 +2,25 @@ import { t } from '#translate';
 import { blockAt } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { type Clock, localClock } from '../../log/clock.ts';
-import type { Span } from '../../log/instant.ts';
-import { offsetChanges, seasonalChange, seasonalChanges, seasonalZones } from '../../log/offsetChanges.ts';
-import { changesInName, type OffsetChange, offsetMinutes, zoneWithChanges } from '../../log/zone.ts';
-import { HOUR_MS, MINUTE_MS } from '../../protocol/units.ts';
+import { overlapMs, type Span, stamp } from '../../log/instant.ts';
+import {
+  isFixedZone,
+  offsetChanges,
+  seasonalChange,
+  seasonalChanges,
+  seasonalZones,
+} from '../../log/offsetChanges.ts';
+import {
+  changesInName,
+  formatOffset,
+  type OffsetChange,
+  offsetMinutes,
+  systemZone,
+  zoneWithChanges,
+} from '../../log/zone.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../protocol/units.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import { sampledStamps, spanOfTimes } from './sampledStamps.ts';
 import { affordableIndex, type ReadControl } from './unfold.ts';
 
@@ -14,6 +28,7 @@ import { affordableIndex, type ReadControl } from './unfold.ts';
 const AROUND_SKIPPED_HOUR_MS = 5 * MINUTE_MS;
 /** With more server logs than this, their own timestamps are not searched for a change. */
 const MAX_LOGS = 200;
+const CONCURRENCY = 8;
 
 /**
  * Adds the changes of daylight saving time that the evidence for a log's time zone does not cover, as when its
@@ -59,6 +74,56 @@ export async function withSeasons(
       : t('assumed, because the logs show a change of daylight saving time');
     updated.set(log.uri, { ...clock, ...localClock({ ...clock.zone, name, reason }, clock.offsetMs) });
   }
+  return updated;
+}
+
+/**
+ * Replaces this machine's time zone by a fixed offset, if it changes during the server logs and none of them shows
+ * that. {@link withSeasons} then finds the same changes for every reader. Rejects with the signal's reason.
+ */
+export async function withoutUnseenChanges(
+  logs: readonly LogFile[],
+  clocks: ReadonlyMap<string, Clock>,
+  control: ReadControl,
+): Promise<ReadonlyMap<string, Clock>> {
+  const name = systemZone();
+  if (isFixedZone(name)) return clocks;
+  const guessed = logs.flatMap((log) => {
+    const clock = clocks.get(log.uri);
+    const isGuessed = clock?.zone.assumed && clock.zone.name === name && !clock.zone.isCollected;
+    return isGuessed && log.dialect.timeBase === 'local' && !log.folds ? { log, clock } : [];
+  });
+  const serverLogs = guessed.filter(({ log }) => log.dialect.catalogue);
+  const witnesses = serverLogs.length > 0 ? serverLogs : guessed.filter(({ log }) => !log.dialect.isYearless);
+  const spans = await mapConcurrently(witnesses, CONCURRENCY, async ({ log }) => {
+    const isPacked = log.compressed?.isUnpacked() === false && !control.readAll;
+    return {
+      log,
+      span: spanOfTimes(isPacked ? [log.compressed?.firstStamp ?? []].flat() : await sampledStamps(log)),
+    };
+  });
+  const range = spanOfTimes(spans.flatMap(({ span }) => (span ? [span.from, span.to] : [])));
+  if (!range) return clocks;
+  const isShown = async (change: OffsetChange): Promise<boolean> => {
+    for (const { log, span } of spans) {
+      const timeIndex =
+        span && overlapMs(span, localSpan(change)) >= 0 && (await affordableIndex(log, control));
+      if (timeIndex && (await jumpsAt(log, timeIndex, change).catch(() => false))) return true;
+    }
+    return false;
+  };
+  const changes = offsetChanges(name, { from: range.from - DAY_MS, to: range.to + DAY_MS });
+  const during = changes.filter((change) => overlapMs(range, localSpan(change)) >= 0);
+  if (!(await mapConcurrently(during, 1, isShown)).includes(false)) return clocks;
+  const fixed = formatOffset(
+    offsetMinutes(name, localClock({ name, reason: '', assumed: true }).toInstant(stamp(range.to))),
+  );
+  const reason = t(
+    "assumed (this machine's time zone), without a change of daylight saving time that no log shows",
+  );
+  const updated = new Map(clocks);
+  for (const { log, clock } of guessed)
+    updated.set(log.uri, { ...clock, ...localClock({ name: fixed, reason, assumed: true }, clock.offsetMs) });
   return updated;
 }
 

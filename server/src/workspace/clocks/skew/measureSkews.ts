@@ -6,7 +6,7 @@ import type { StepBack } from '../../../passes/clockSteps.ts';
 import { mapConcurrently } from '../../../reading/promises.ts';
 import { type TaskControl, yieldToOthers } from '../../../reading/yielder.ts';
 import type { Ensemble, Member } from '../../nodes/ensemble.ts';
-import { showsOneClock, stepsBackIn } from '../stepsBack.ts';
+import { isComparable, stepsBackIn } from '../stepsBack.ts';
 import type { ServerTrace } from './bounds.ts';
 import { type Reference, chooseReference } from './reference.ts';
 import { sampledTraces } from './sampledTraces.ts';
@@ -64,8 +64,7 @@ export async function measureSkews(
   { isSample = false, ...control }: TaskControl & SkewSample = {},
 ): Promise<NodeSkews> {
   const { clocks, roster } = ensemble;
-  const isUsable = ({ uri, dialect }: LogFile): boolean =>
-    dialect.messages !== undefined && showsOneClock(roster.factsByLog.get(uri));
+  const isUsable = (log: LogFile): boolean => isComparable(log, ensemble);
   const members = ensemble.members.filter(({ node }) => node.logs.some(isUsable));
   const traces: ServerTrace[][] = members.map(() => []);
   const steps: ServerStepBack[] = [];
