@@ -21,8 +21,8 @@ export function hasUptimes({ lines }: FileHead): boolean {
 interface Entry {
   readonly line: number;
   readonly uptimeMs: number;
-  /** The length of the uptime, with its brackets. */
-  readonly length: number;
+  /** The line after the uptime. */
+  readonly rest: string;
   readonly host: string;
   readonly program: string;
   /** The date that the program's logger wrote. */
@@ -35,7 +35,14 @@ function entryOn(text: string, line: number): Entry | undefined {
   const message = text.slice(header.length);
   const date = loggerTextStart(message) === 0 ? firstDateIn(message) : undefined;
   const uptimeMs = Number(seconds) * 1000;
-  return { line, uptimeMs, length: uptime.length, host, program, date: date?.wall ? date : undefined };
+  return {
+    line,
+    uptimeMs,
+    rest: text.slice(uptime.length),
+    host,
+    program,
+    date: date?.wall ? date : undefined,
+  };
 }
 
 /** The journal's entries from different transports are out of order by less than this. */
@@ -84,7 +91,7 @@ export function withDates(original: readonly string[]): { lines: string[]; probl
   const lines = [...original];
   for (const entry of entries) {
     const date = dates.get(entry);
-    lines[entry.line] = date === undefined ? '' : date + original[entry.line]?.slice(entry.length);
+    lines[entry.line] = date === undefined ? '' : date + entry.rest;
   }
   return { lines, problem: dates.size < entries.length ? adviceOn('short-monotonic') : undefined };
 }

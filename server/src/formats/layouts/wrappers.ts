@@ -98,6 +98,7 @@ const JSON_RECORD: LogCollector = (line) => {
 };
 
 /** What precedes a record in journalctl's `json-sse` and `json-seq`, and in Fluent Bit's file: `tag: [time, `. */
+// eslint-disable-next-line no-control-regex
 const BEFORE_RECORD = /^(?:data: |\x1e|(\S{1,250}): \[(\d{10}\.\d{1,9}), )(?=\{")/;
 
 /** Reads a record in JSON that does not begin its line. A tag stands for a missing host. */

@@ -2,7 +2,7 @@ import { t } from '#translate';
 import { blockAt } from '../../files/blockCache.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { type Clock, localClock } from '../../log/clock.ts';
-import { overlapMs, type Span, stamp } from '../../log/instant.ts';
+import { overlapMs, type Span } from '../../log/instant.ts';
 import {
   isFixedZone,
   offsetChanges,
@@ -95,29 +95,23 @@ export async function withoutUnseenChanges(
   });
   const serverLogs = guessed.filter(({ log }) => log.dialect.catalogue);
   const witnesses = serverLogs.length > 0 ? serverLogs : guessed.filter(({ log }) => !log.dialect.isYearless);
-  const spans = await mapConcurrently(witnesses, CONCURRENCY, async ({ log }) => {
-    const isPacked = log.compressed?.isUnpacked() === false && !control.readAll;
-    return {
-      log,
-      span: spanOfTimes(isPacked ? [log.compressed?.firstStamp ?? []].flat() : await sampledStamps(log)),
-    };
-  });
+  const spans = await mapConcurrently(witnesses, CONCURRENCY, async ({ log }) => ({
+    log,
+    span: await affordableSpan(log, control),
+  }));
   const range = spanOfTimes(spans.flatMap(({ span }) => (span ? [span.from, span.to] : [])));
   if (!range) return clocks;
   const isShown = async (change: OffsetChange): Promise<boolean> => {
-    for (const { log, span } of spans) {
-      const timeIndex =
-        span && overlapMs(span, localSpan(change)) >= 0 && (await affordableIndex(log, control));
+    for (const { log } of spans.filter(({ span }) => span && isDuring(change, span))) {
+      const timeIndex = await affordableIndex(log, control);
       if (timeIndex && (await jumpsAt(log, timeIndex, change).catch(() => false))) return true;
     }
     return false;
   };
   const changes = offsetChanges(name, { from: range.from - DAY_MS, to: range.to + DAY_MS });
-  const during = changes.filter((change) => overlapMs(range, localSpan(change)) >= 0);
+  const during = changes.filter((change) => isDuring(change, range));
   if (!(await mapConcurrently(during, 1, isShown)).includes(false)) return clocks;
-  const fixed = formatOffset(
-    offsetMinutes(name, localClock({ name, reason: '', assumed: true }).toInstant(stamp(range.to))),
-  );
+  const fixed = formatOffset(during.at(-1)?.after ?? 0);
   const reason = t(
     "assumed (this machine's time zone), without a change of daylight saving time that no log shows",
   );
@@ -126,6 +120,15 @@ export async function withoutUnseenChanges(
     updated.set(log.uri, { ...clock, ...localClock({ name: fixed, reason, assumed: true }, clock.offsetMs) });
   return updated;
 }
+
+/** Returns the local times that a log covers, or only its start if it would have to be decompressed. */
+async function affordableSpan(log: LogFile, { readAll }: ReadControl): Promise<Span | undefined> {
+  if (!log.compressed || log.compressed.isUnpacked() || readAll) return spanOfTimes(await sampledStamps(log));
+  const { firstStamp } = log.compressed;
+  return firstStamp === undefined ? undefined : { from: firstStamp, to: firstStamp };
+}
+
+const isDuring = (change: OffsetChange, local: Span): boolean => overlapMs(local, localSpan(change)) >= 0;
 
 /** Continues a time zone before and after its evidence. One without evidence is replaced. */
 function extendedZone({ zone, zoneSpan }: Clock, known: readonly OffsetChange[]): string {
