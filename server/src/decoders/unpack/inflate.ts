@@ -1,9 +1,9 @@
 import { t } from '#translate';
-import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import { createInflateRaw } from 'node:zlib';
+import { finished } from 'node:stream/promises';
+import { createInflateRaw, type InflateRaw } from 'node:zlib';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { freeBytes } from './freeBytes.ts';
 import { Damaged } from './limits.ts';
 import { withinLimits } from './withinLimits.ts';
 
@@ -27,13 +27,14 @@ export async function* inflate(
   control: TaskControl = {},
 ): AsyncGenerator<Uint8Array, number> {
   const inflater = createInflateRaw({ chunkSize: OUTPUT_CHUNK });
-  const compressed = Readable.from(piecesOf(source, from, Infinity, control));
-  compressed.on('error', (error) => inflater.destroy(error)).pipe(inflater);
+  void writeAll(piecesOf(source, from, Infinity, control), inflater);
   let yieldedBytes = 0;
   try {
     for await (const chunk of inflater as AsyncIterable<Buffer>) {
       yieldedBytes += chunk.length;
-      yield chunk;
+      // A Buffer's `slice` would not copy.
+      yield new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
+      if (endsOutputBuffer(chunk)) freeBytes(chunk);
     }
     return from + inflater.bytesWritten;
   } catch (error) {
@@ -43,8 +44,24 @@ export async function* inflate(
     yield* await recoverRest(source, from, yieldedBytes, from + inflater.bytesWritten - CHUNK_BYTES);
     throw new Damaged(t('the {0} data is corrupt', kind));
   } finally {
-    compressed.destroy();
     inflater.destroy();
+  }
+}
+
+/** zlib fills each buffer in order, so it is done with one whose end it has returned. */
+const endsOutputBuffer = ({ buffer, byteOffset, length }: Uint8Array): boolean =>
+  buffer.byteLength === OUTPUT_CHUNK && byteOffset + length === OUTPUT_CHUNK;
+
+/** Writes each piece once zlib has consumed the one before. An error of `pieces` becomes the inflater's. */
+async function writeAll(pieces: AsyncIterable<Uint8Array>, inflater: InflateRaw): Promise<void> {
+  try {
+    for await (const piece of pieces) {
+      await new Promise((resolve) => inflater.write(piece, resolve));
+      if (inflater.destroyed) return;
+    }
+    inflater.end();
+  } catch (error) {
+    inflater.destroy(error as Error);
   }
 }
 
@@ -66,19 +83,20 @@ async function recoverRest(
     if (isNew) rest.push(chunk.subarray(Math.max(0, yieldedBytes - size)));
     size += chunk.length;
   });
-  await pipeline(Readable.from(piecesOf(source, from, damageFrom)), inflater).catch(() => undefined);
+  void writeAll(piecesOf(source, from, damageFrom), inflater);
+  await finished(inflater).catch(() => undefined);
   return rest;
 }
 
-/** Reads a source from `from` in pieces of 256 KiB, and in small pieces from `damageFrom` on. */
+/** Reads a source from `from` in pieces of 256 KiB, and in small pieces from `damageFrom` on. All share one buffer. */
 async function* piecesOf(
   source: ByteSource,
   from: number,
   damageFrom: number,
   { progress }: TaskControl = {},
 ): AsyncGenerator<Uint8Array> {
+  const chunk = new Uint8Array(Math.min(CHUNK_BYTES, source.size));
   for (let position = from; position < source.size;) {
-    const chunk = new Uint8Array(Math.min(CHUNK_BYTES, source.size - position));
     const read = await source.read(chunk, position);
     if (read === 0) return;
     const isNear = position + read > damageFrom;

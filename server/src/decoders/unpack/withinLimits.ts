@@ -3,8 +3,8 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type Limits, LIMITS, UnpackedCounter } from './limits.ts';
 
 /**
- * Decompresses a source piece by piece. On corrupt input, it yields all intact data and then throws
- * `Damaged`. Rejects with an I/O error.
+ * Decompresses a source piece by piece. A piece is valid until the next is requested. On corrupt input, it yields
+ * all intact data and then throws `Damaged`. Rejects with an I/O error.
  */
 export type Unpack = (source: ByteSource, control: TaskControl, limits: Limits) => AsyncIterable<Uint8Array>;
 

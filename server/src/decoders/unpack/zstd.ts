@@ -2,6 +2,7 @@ import { t } from '#translate';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { BufferedReader } from './bufferedReader.ts';
+import { freeBytes } from './freeBytes.ts';
 import { Damaged, LimitReached, type Limits, LIMITS, mebibytes } from './limits.ts';
 
 const MAGIC = 0xfd2fb528;
@@ -71,9 +72,11 @@ async function* unpackFrame(
       const bytes = await reader.peek(totalBytes);
       if (bytes.length < totalBytes)
         throw new Damaged(t('the {0} data is truncated in the middle of a block', 'zstd'));
-      yield decode(bytes.subarray(0, end), () =>
+      const decoded = decode(bytes.subarray(0, end), () =>
         t('the {0} data is corrupt at byte {1}', 'zstd', reader.position),
       );
+      yield decoded;
+      freeBytes(decoded);
       if (totalBytes > end)
         decode(bytes.subarray(end), () =>
           t('checksum mismatch in zstd frame {0}, so some values may be corrupt', index + 1),

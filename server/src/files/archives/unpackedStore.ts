@@ -3,6 +3,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { CompressedBytes } from '../../decoders/unpack/compressedBytes.ts';
+import { freeBytes } from '../../decoders/unpack/freeBytes.ts';
 import { type Cut, CutExport, Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
 import { TempFile } from './tempFile.ts';
 
@@ -238,11 +239,15 @@ function isOtherVersionOfFile(key: string, other: string): boolean {
   return path === otherPath && state !== otherState;
 }
 
+/** Moves chunks into `target`. */
 async function withChunks<Target extends TempFile | CompressedBytes>(
   target: Target,
   chunks: readonly Uint8Array[],
 ): Promise<Target> {
-  for (const chunk of chunks) await target.add(chunk);
+  for (const chunk of chunks) {
+    await target.add(chunk);
+    freeBytes(chunk);
+  }
   return target;
 }
 
