@@ -123,11 +123,10 @@ $(server)  server 2  zk-2 | +510 ms  Exception when following the leader · EOFE
 $(server)  server 1, server 3 | listed above`,
   ],
   [
-    'offers an assistant and the nearest finding, if nothing happened',
+    'offers the nearest finding, if nothing happened',
     { files: leaderFails, time: '10:04:00' },
     `
 state → zk-2/zookeeper.log:9
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 $(book)  Nearest finding | −2 min · Disk full · server 3 → logLens.showSummary
 — at this moment
 > $(server)  server 1, server 2, server 3 | nothing logged`,
@@ -137,7 +136,6 @@ $(book)  Nearest finding | −2 min · Disk full · server 3 → logLens.showSum
     { files: odd({ 2: ['10:02:01 ERROR Plugin: failed $(x)'], 3: [runs('10:01:59')] }) },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — at this moment
 > $(server)  server 2  zk-2 | +1.0 s  failed \\$(x) · zookeeper.log:6 → zk-2/zookeeper.log:6 [open slice]
 $(server)  server 3  zk-3 | only routine · zookeeper.log → zk-3/zookeeper.log:6 [open slice]`,
@@ -147,7 +145,6 @@ $(server)  server 3  zk-3 | only routine · zookeeper.log → zk-3/zookeeper.log
     { files: { ...odd(), ...endsEarly(2), ...endsEarly(3) } },
     `
 state → zk-1/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — at this moment
 > $(server)  server 2, server 3 | ends 1 min 58 s earlier (10:00:02 UTC)`,
   ],
@@ -156,7 +153,6 @@ $(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it
     { files: { ...odd(), ...apps } },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — at this moment
 > $(server)  server 2, server 3 | nothing logged
 $(ellipsis)  4 other logs`,
@@ -166,7 +162,6 @@ $(ellipsis)  4 other logs`,
     { files: changed },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — in time order
 > $(history)  −30.0 s  zk-1 | sudo ops: sysctl -w vm.swappiness=1 · syslog:3 → zk-1/syslog:3 [open slice]
 $(ellipsis)  Changes on all hosts (2)
@@ -183,7 +178,6 @@ $(ellipsis)  1 other log`,
     },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — at this moment
 > $(server)  server 2  zk-2 | nothing logged from 1 min 58 s before to 3 min after · zookeeper.log → zk-2/zookeeper.log:5 [open slice]
 $(search)  Search all logs in the workspace | including those that are not open
@@ -194,11 +188,10 @@ $(circle-slash)  Show Files | 1 file not read → logLens.showFiles`,
     { files: odd({ 2: ['10:02:01 WARN Plugin: late'] }), settings: { zones: [] } },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — at this moment
 > $(server)  server 2  zk-2 | +1.0 s  late · zookeeper.log:6 · time zone America/New_York assumed → zk-2/zookeeper.log:6 [open slice]
 $(server)  server 3  zk-3 | nothing logged from 1 min 58 s before to 3 min after · zookeeper.log · time zone America/New_York assumed → zk-3/zookeeper.log:5 [open slice]
-$(watch)  Set the Clock… | No time zone found for 3 logs. Assuming America/New_York. → logLens.showFiles`,
+$(clock)  Set the Clock… | No time zone found for 3 logs. Assuming America/New_York. → logLens.showFiles`,
   ],
 ]);
 
@@ -208,7 +201,6 @@ table('a fold of the pick opens', rowsIn, [
     { files: odd(), unfolded: [FOLDS.servers] },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — at this moment
 > $(server)  server 2  zk-2 | nothing logged from 1 min 58 s before to 3 min after · zookeeper.log → zk-2/zookeeper.log:5 [open slice]
 $(server)  server 3  zk-3 | nothing logged from 1 min 58 s before to 3 min after · zookeeper.log → zk-3/zookeeper.log:5 [open slice]`,
@@ -218,7 +210,6 @@ $(server)  server 3  zk-3 | nothing logged from 1 min 58 s before to 3 min after
     { files: { ...odd(), ...apps }, unfolded: [FOLDS.logs] },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — at this moment
 $(server)  server 2, server 3 | nothing logged
 > $(file)  a app.log  app.log:1 | nothing logged from 2 min before to 7 min after → a/app.log:1 [open slice]
@@ -231,7 +222,6 @@ $(file)  d app.log  app.log:1 | nothing logged from 2 min before to 7 min after 
     { files: changed, unfolded: [FOLDS.changes] },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 — in time order
 > $(history)  −30.0 s  zk-1 | sudo ops: sysctl -w vm.swappiness=1 · syslog:3 → zk-1/syslog:3 [open slice]
 $(chevron-down)  Changes on all hosts (2)
@@ -274,7 +264,6 @@ $(ellipsis)  Changes on all hosts | none found`,
     { files: changed, lacked: 'unusual', isWaiting: true },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 $(loading~spin)  Looking for unusual lines…
 — in time order
 $(ellipsis)  No more lines
@@ -288,7 +277,6 @@ $(server)  server 2, server 3 | nothing logged
     { files: changed, lacked: 'unusual' },
     `
 state → zk-3/zookeeper.log:4
-$(comment-discussion)  Ask an Assistant | prepares the evidence, and you send it → logLens.askAssistant
 > $(history)  −30.0 s  zk-1 | sudo ops: sysctl -w vm.swappiness=1 · syslog:3 → zk-1/syslog:3 [open slice]
 — in time order
 $(ellipsis)  No more lines

@@ -7,7 +7,7 @@ import {
   searchRows,
   withoutRepeatedChanges,
 } from '../../client/src/views/pickLines.ts';
-import { ASK_KEY, changesFold, offersAssistant } from '../../client/src/views/pickOffers.ts';
+import { changesFold } from '../../client/src/views/pickOffers.ts';
 import type { Correlation, HostChanges, Unusual } from '../../server/src/protocol/index.ts';
 
 const AT = 1_000_000;
@@ -98,23 +98,5 @@ describe('the changes in the pick', () => {
     assert.deepEqual(searchRows([change], 'kdc5'), [change]);
     const rows = [rowAt(7, 'unusual'), rowAt(8, 'change')];
     assert.deepEqual(withoutRepeatedChanges([change, ...rows]), rows);
-  });
-});
-
-describe('the offer of an assistant', () => {
-  it('is made without a finding or a cause, but not before the analysis is done', () => {
-    const answers = [
-      {},
-      { incident: { cause: { id: 'unknown/no-evidence' } } },
-      { incident: { cause: { id: 'jvm/full-gc' } } },
-      { still: undefined },
-    ];
-    assert.deepEqual(answers.map(answerWith).map(offersAssistant), [true, true, false, false]);
-  });
-
-  it('is selected only if nothing else is', () => {
-    const [ask, quiet] = [{ key: ASK_KEY, uri: '', location: undefined }, rowAt(2, 'quiet')];
-    assert.equal(initialRow([ask, quiet], answerWith({})), quiet);
-    assert.equal(initialRow([rowAt(1, 'state'), ask, rowAt(7, 'change')], answerWith({})), ask);
   });
 });

@@ -143,6 +143,8 @@ describe('the correlate link', () => {
       const [command, query] = target.split('?');
       assert.equal(command, 'command:logLens.correlateAroundThisLine');
       assert.deepEqual(JSON.parse(decodeURIComponent(query!)), [{ uri, line: 7 }]);
+      const decodedTwice = decodeURIComponent(decodeURIComponent(query!));
+      assert.deepEqual(JSON.parse(decodedTwice), [{ uri, line: 7 }], 'as VS Code reads it');
     });
   }
 });

@@ -74,14 +74,14 @@ async function editPrompt(workbench) {
   await workbench.screenshot('ask-prompt');
 }
 
-/** Opens the changes, and takes the first offer. */
+/** Opens the changes, and clicks the button. */
 async function askInPick(workbench) {
   const clickRow = (hasText) =>
     workbench.page.locator('.quick-input-list .monaco-list-row', { hasText }).click();
   await workbench.press('Control+Alt+k');
   const isFold = ({ label }) => /Changes on all hosts \(\d+\)/.test(label);
   const rows = await eventually(workbench.pickItems, (items) => items.some(isFold), 'the changes');
-  assert.match(rows[1].label, /Ask an Assistant/);
+  assert.ok(!rows.some(({ label }) => label.includes('Ask an Assistant')), 'the button has no row');
   assert.ok(rows.filter(({ detail }) => detail).length + rows.length <= 12, 'all rows are in view');
   await workbench.screenshot('ask-pick');
   await clickRow('Changes on all hosts');
@@ -92,7 +92,10 @@ async function askInPick(workbench) {
     (items) => items.slice(items.findIndex(isFold)).some(isChange),
     'the fold to open',
   );
-  await clickRow('Ask an Assistant');
+  await workbench.page
+    .locator('.quick-input-titlebar')
+    .getByRole('button', { name: 'Ask an Assistant' })
+    .click();
 }
 
 async function assertCopied(workbench) {

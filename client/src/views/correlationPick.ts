@@ -114,8 +114,7 @@ export async function pickCorrelatedLog(services: Services, start: PickStart): P
         unfold(accepted);
         accepted = undefined;
       } else if (accepted?.command) {
-        commandRow =
-          accepted.command === ASK_ASSISTANT ? { ...accepted, argument: { around: params } } : accepted;
+        commandRow = accepted;
         pick.hide();
       } else if (accepted?.location || accepted?.key === WORKSPACE_ROW.key) pick.hide();
       else if (accepted?.description) pick.placeholder = t('No line to open: {0}', accepted.description);

@@ -13,7 +13,7 @@ import {
   withoutHeader,
 } from '#protocol';
 import { findCopies } from '../correlation/copies.ts';
-import { ASK_KEY, changesFold, offersAssistant } from './pickOffers.ts';
+import { changesFold } from './pickOffers.ts';
 import { type VerdictRow, verdictRows, wrapped } from './pickVerdict.ts';
 
 /** The keys of the rows that open in place. */
@@ -33,11 +33,7 @@ const MESSAGE_WIDTH = 48;
 /** Lays out a correlation so that it fits the quick pick. */
 export function pickLayout(answer: Correlation, isLate = false): CorrelationLayout {
   const { incident, nearestFinding } = answer;
-  const offers = [
-    incident ? incident.dataLoss : nearestFinding,
-    offersAssistant(answer),
-    changesFold(answer, isLate),
-  ];
+  const offers = [incident ? incident.dataLoss : nearestFinding, changesFold(answer, isLate)];
   const room = verdictRows(answer).reduce(
     (left, { rest }) => left - (rest ? 2 : 1),
     ROOM - offers.filter(Boolean).length,
@@ -273,7 +269,6 @@ export function initialRow<Row extends RankedRow>(
     withRole('late unusual') ??
     withRole('unusual') ??
     reachable.find(({ role }) => role === 'quiet') ??
-    rows.find(({ key }) => key === FOLDS.servers || key === FOLDS.absent) ??
-    rows.find(({ key }) => key === ASK_KEY)
+    rows.find(({ key }) => key === FOLDS.servers || key === FOLDS.absent)
   );
 }

@@ -1,19 +1,6 @@
-// What the quick pick offers besides our own answer: the changes on all hosts, and an assistant.
+// The quick pick's fold of the changes on all hosts.
 import { t } from '#translate';
-import {
-  type Correlation,
-  hostChangesText,
-  isUnknownCause,
-  type ListedLine,
-  unreadChangesText,
-} from '#protocol';
-
-/** The key of the row "Ask an Assistant". */
-export const ASK_KEY = 'ask';
-
-/** Whether the analysis is done, and names no cause. */
-export const offersAssistant = ({ still, incident }: Correlation): boolean =>
-  incident ? isUnknownCause(incident.cause) : still !== undefined;
+import { type Correlation, hostChangesText, type ListedLine, unreadChangesText } from '#protocol';
 
 export interface ChangesFold {
   readonly text: string;

@@ -17,7 +17,7 @@ import {
   zoneLabel,
 } from '#protocol';
 import { type LineRange, rangeOfHit } from '../correlation/lineRange.ts';
-import { ASK_ASSISTANT, SHOW_FILES, SHOW_INCIDENTS, SHOW_PAGE } from '../commands/ids.ts';
+import { SHOW_FILES, SHOW_INCIDENTS, SHOW_PAGE } from '../commands/ids.ts';
 import { escapeLabel, fileAndLine, timeText, unlistedUnreadFiles, unreadText } from './labels.ts';
 import { formatIcon } from './formatIcon.ts';
 import { gcTextFor } from './gcText.ts';
@@ -32,7 +32,7 @@ import {
   shortMessage,
   wrappedMessage,
 } from './pickLines.ts';
-import { ASK_KEY, type ChangesFold, changesFold, offersAssistant } from './pickOffers.ts';
+import { type ChangesFold, changesFold } from './pickOffers.ts';
 import { lossRows, type VerdictRow, verdictRows } from './pickVerdict.ts';
 
 export type RowAction = 'unfold server' | 'open slice' | 'correct clock';
@@ -158,10 +158,7 @@ export function rowsOf(
     const rows = [...answerRows, ...unusualRows, ...atOtherEnd, ...inTimeOrder, ...atThisMoment];
     return rows.slice(rows.findIndex(isSelectable));
   }
-  const first =
-    answerRows.find(({ role }) => role === 'cause') ??
-    answerRows.find(({ key }) => key !== ASK_KEY) ??
-    noFindingRow(answer);
+  const first = answerRows.find(({ role }) => role === 'cause') ?? answerRows[0] ?? noFindingRow(answer);
   const others = answerRows.filter((row) => row !== first);
   // A second line would move the rows below.
   const { detail, ...oneLine } = first;
@@ -239,26 +236,15 @@ function statementRow(
   return { ...row, location, uri: at?.uri ?? '', ...(role === 'cause' && { remark }) };
 }
 
-/**
- * Links to lost data, beside which a quorum would read as an all-clear. Without a cause, offers an assistant. Without a
- * finding, links to the nearest.
- */
-function offerRows(answer: Correlation): PickRow[] {
-  const { state, incident, nearestFinding, pivot } = answer;
-  const ask = offersAssistant(answer) ? [askRow()] : [];
-  if (incident && lossRows(incident).length > 0) return ask;
+/** Links to lost data, beside which a quorum would read as an all-clear. Without a finding, links to the nearest. */
+function offerRows({ state, incident, nearestFinding, pivot }: Correlation): PickRow[] {
+  if (incident && lossRows(incident).length > 0) return [];
   const { dataLoss } = incident ?? {};
-  if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error'), ...ask];
-  if (!state || incident || !nearestFinding) return ask;
+  if (dataLoss) return [pageRow(escapeLabel(dataLoss.title), '', dataLoss.page, 'error')];
+  if (!state || incident || !nearestFinding) return [];
   const { from, title, page } = nearestFinding;
-  return [...ask, pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
+  return [pageRow(t('Nearest finding'), `${distanceText(from - pivot.instant)} · ${title}`, page)];
 }
-
-const askRow = (): PickRow => ({
-  ...plainRow(ASK_KEY, `$(comment-discussion)  ${t('Ask an Assistant')}`),
-  description: t('prepares the evidence, and you send it'),
-  command: ASK_ASSISTANT,
-});
 
 /** Builds the fold of the changes. Its row stays above them, because it says which are missing. */
 function changeRows(fold: ChangesFold | undefined, isOpen: boolean, answer: Correlation): PickRow[] {

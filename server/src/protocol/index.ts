@@ -35,6 +35,7 @@ export type * from './files.ts';
 export type * from './unassignedLogs.ts';
 export type * from './unread.ts';
 export { asciiPunctuation } from './asciiPunctuation.ts';
+export { commandLink } from './commandLink.ts';
 export { awaitedUris, isAboutPeriod, LOGS_PER_PARTIAL_RESULT, withPrecisionOf } from './correlation.ts';
 export type { Unusual, UnusualRow } from './unusual.ts';
 export * from './correlationLayout.ts';

@@ -111,7 +111,6 @@ export const PAGE_COMMANDS = {
   showPage: 'logLens.showSummary',
   copy: 'logLens.copyText',
   allLogs: 'logLens.mergeAround',
-  ask: 'logLens.askAssistant',
   setClock: 'logLens.setClock',
   assignServer: 'logLens.assignServer',
 } as const;

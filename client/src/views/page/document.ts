@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import {
+  commandLink,
   type EditorPage,
   findingsInTimeOrder,
   hasTimeline,
@@ -21,7 +22,13 @@ import {
 import { findingsOf, indexOfTarget, promptSubjectOf, SUMMARY } from './subjects.ts';
 
 /** The commands that the bar above a page links to, besides those of the page. */
-export const BAR_COMMANDS = [COPY_INCIDENT, CORRELATE_INCIDENT, SHOW_TIMELINE, REFRESH_INCIDENTS];
+export const BAR_COMMANDS = [
+  ASK_ASSISTANT,
+  COPY_INCIDENT,
+  CORRELATE_INCIDENT,
+  SHOW_TIMELINE,
+  REFRESH_INCIDENTS,
+];
 
 /**
  * Keeps the clicked row in view when the log that it opens takes half of the page's space. Applies an update to
@@ -129,8 +136,7 @@ function filesBar(isOneLog: boolean): string {
 
 /** `label` and `name` are our own texts, so they are not escaped. */
 function link(label: string, command: string, target: object, name?: string): string {
-  const query = encodeURIComponent(JSON.stringify([target]));
-  return `<a href="command:${command}?${query}"${name === undefined ? '' : ` aria-label="${name}" title="${name}"`}>${label}</a>`;
+  return `<a href="${commandLink(command, target)}"${name === undefined ? '' : ` aria-label="${name}" title="${name}"`}>${label}</a>`;
 }
 
 const THEME = `

@@ -7,6 +7,7 @@ import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Explanation } from '../../log/token.ts';
+import { commandLink } from '../../protocol/commandLink.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { ListedFinding, Step } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
@@ -15,7 +16,6 @@ import { stepsUpToTest, stepText } from '../../protocol/steps.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { incidents } from '../incidents/incidents.ts';
 import { MAX_ANALYSED_BYTES } from '../sessions/disruptions.ts';
-import { commandLink } from '../text/markdown.ts';
 
 const cachedIncidents = cached((snapshot: Snapshot) => incidents(snapshot).catch(() => undefined));
 

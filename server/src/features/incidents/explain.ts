@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import { specificRefusalOf } from '../../formats/detect.ts';
-import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import type { ExplainParams } from '../../protocol/page.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -38,7 +37,7 @@ export async function explain(
   { text, source }: ExplainParams,
   settings: Settings,
   control: TaskControl,
-): Promise<Page & { readonly isExplained: boolean }> {
+): Promise<Page> {
   const snapshot = await snapshotOfText(source, text, settings);
   const title = source === 'selection' ? t('What the selection shows') : t('What the clipboard shows');
   const answer = await incidents(snapshot, { isBrief: true }, control);
@@ -46,15 +45,14 @@ export async function explain(
   if (!hasKnownLines(answer, snapshot)) {
     const cause = specificRefusalOf({ name: '', lines: text.split('\n', MAX_EXAMINED_LINES) });
     const reasons = cause === undefined ? [] : [{ text: t('Not read: {0}.', cause) }];
-    return { title, isExplained: false, blocks: [{ text: noKnownLinesText() }, ...reasons] };
+    return { title, blocks: [{ text: noKnownLinesText() }, ...reasons] };
   }
   const { shown, notes } = await prepareForDisplay(answer, snapshot);
   const zone = mostCommonZone(ensemble);
   const style = briefStyleOf(outputStyleFor(zone, snapshot.nameOf));
-  const isExplained = answer.summary.some(({ cause }) => !isUnknownCause(cause));
   // The lines are in no workspace, so their findings have no pages.
   const findings = findingBlocks(shown, style).map((block) =>
     'entry' in block ? { entry: { ...block.entry, target: undefined } } : block,
   );
-  return { title, isExplained, blocks: pasteBlocks(shown, findings, [...otherNotes(shown), ...notes], zone) };
+  return { title, blocks: pasteBlocks(shown, findings, [...otherNotes(shown), ...notes], zone) };
 }

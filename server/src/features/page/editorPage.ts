@@ -1,3 +1,4 @@
+import { commandLink } from '../../protocol/commandLink.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { ListedFinding } from '../../protocol/incidents.ts';
 import {
@@ -26,12 +27,11 @@ import {
 } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
-import { commandLink } from '../text/markdown.ts';
 import { occurrenceOf } from '../verdict/occurrence.ts';
 import { changesFold } from './changesFold.ts';
 import { filesPage } from './filesPage.ts';
 import { findingPage } from './findingPage.ts';
-import { askStep, withLinkedSteps } from './linkedSteps.ts';
+import { withLinkedSteps } from './linkedSteps.ts';
 import { roleCharts } from './roleChart.ts';
 import { recurrencePage, summaryPage } from './summaryPage.ts';
 import {
@@ -58,15 +58,8 @@ export async function editorPage(
   if ('znodes' in about && isDraft)
     return renderPage(znodesPlaceholder(about.znodes, isCancelled), new Map());
   if ('session' in about && about.decodeOnly) return renderPage(decodedSessionPage(about.session), new Map());
-  if ('lines' in about) {
-    const { isExplained, ...page } = await explain(about.lines, workspace.settings, { signal });
-    const { words: text, link } = askStep();
-    const offer = linkedText({ text, link });
-    return renderPage(
-      { ...page, blocks: isExplained ? [...page.blocks, offer] : [offer, ...page.blocks] },
-      new Map(),
-    );
-  }
+  if ('lines' in about)
+    return renderPage(await explain(about.lines, workspace.settings, { signal }), new Map());
   const snapshot = await workspace.snapshot(undefined, signal);
   if ('files' in about) return renderPage(await filesPage(snapshot, about.files, signal), new Map());
   if ('znodes' in about)

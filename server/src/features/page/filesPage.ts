@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import { fileOf } from '../../files/partAt.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { commandLink } from '../../protocol/commandLink.ts';
 import type { FileSelection, ListedFile } from '../../protocol/files.ts';
 import { PAGE_COMMANDS, type PageTarget } from '../../protocol/page.ts';
 import { isZoneMissing, zoneLabel } from '../../protocol/zoneTexts.ts';
@@ -18,7 +19,6 @@ import { listFiles } from '../logs/listFiles.ts';
 import { type Cell, linkedText, type OutputBlock, type Page, type Phrase } from '../render/blocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { commandLink } from '../text/markdown.ts';
 
 type NameOf = Snapshot['nameOf'];
 

@@ -1,23 +1,18 @@
 import { t } from '#translate';
+import { commandLink } from '../../protocol/commandLink.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { IncidentCause, IncidentsAnswer, ListedFinding } from '../../protocol/incidents.ts';
 import { PAGE_COMMANDS, type PageSubject, pageTargetOf } from '../../protocol/page.ts';
 import type { LinkedStep } from '../render/blocks.ts';
-import { commandLink } from '../text/markdown.ts';
 import { linkToUnusual } from './unusualPage.ts';
 
-/** Links the steps that send the reader to what is unusual. If the cause is unknown, an assistant and All Logs come first. */
+/** Links the steps that send the reader to what is unusual. If the cause is unknown, All Logs comes first. */
 export function withLinkedSteps<Subject extends PageSubject>(about: Subject): Subject {
   if ('incident' in about) return { ...about, incident: withLinks(about.incident, about.incident) };
   if ('problem' in about) return { ...about, problem: withLinks(about.problem, about.problem) };
   if ('summary' in about) return { ...about, summary: withAllLinks(about.summary) };
   return 'answer' in about ? { ...about, answer: withAllLinks(about.answer) } : about;
 }
-
-export const askStep = (): LinkedStep & { readonly link: string } => ({
-  words: t('Ask an assistant, with the evidence prepared for it.'),
-  link: commandLink(PAGE_COMMANDS.ask, { ofPage: true }),
-});
 
 function withAllLinks(answer: IncidentsAnswer): IncidentsAnswer {
   // Excerpts do not show what came before.
@@ -51,6 +46,5 @@ function withLinks<Holder extends { readonly cause: IncidentCause }>(
       words: t('Open All Logs to see what came just before.'),
       link: commandLink(PAGE_COMMANDS.allLogs, { around: finding.from }),
     });
-  if (isUnknownCause(cause)) steps.unshift(askStep());
   return steps[0] ? { ...holder, cause: { ...cause, fix: cause.fix ?? steps[0].words, steps } } : holder;
 }

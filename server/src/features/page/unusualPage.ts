@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import { commandLink } from '../../protocol/commandLink.ts';
 import type { IncidentLine, ListedFinding } from '../../protocol/incidents.ts';
 import {
   type FindingTarget,
@@ -13,7 +14,6 @@ import { linkedText, type OutputBlock, type Page, type Phrase } from '../render/
 import { omissionBlocks, type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
 import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { commandLink } from '../text/markdown.ts';
 import { findStoryRows } from '../unusual/storyRows.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import {

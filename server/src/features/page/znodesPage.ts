@@ -1,13 +1,13 @@
 import { t } from '#translate';
 import { runOnce, type RunOnce } from '../../files/runOnce.ts';
 import { cached } from '../../log/cached.ts';
+import { commandLink } from '../../protocol/commandLink.ts';
 import { PAGE_COMMANDS, type ZnodesTarget } from '../../protocol/page.ts';
 import type { Znodes } from '../../protocol/znodes.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { linkedText, type OutputBlock, type Page } from '../render/blocks.ts';
 import { mostCommonZone } from '../servers/cluster.ts';
-import { commandLink } from '../text/markdown.ts';
 import { detailSections, listedCopy, pathText, znodeBlocks, type ZnodeStyle } from '../znodes/znodeBlocks.ts';
 import { sameCopies } from '../znodes/verdictTexts.ts';
 import { parseZnodePath, znodes } from '../znodes/znodes.ts';

@@ -1,3 +1,4 @@
+import { commandLink } from '../../protocol/commandLink.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import type { PacketSelection } from '../../protocol/wireshark.ts';
@@ -112,11 +113,3 @@ export const copyLink = (text: string): string => commandLink(COPY_COMMAND, { te
 const COPY_FILTER_COMMAND = 'logLens.copyWiresharkFilter';
 
 export const copyFilterLink = (packets: PacketSelection): string => commandLink(COPY_FILTER_COMMAND, packets);
-
-/** Builds a link that runs a client command with one argument. */
-export function commandLink(command: string, argument: object): string {
-  const query = encodeURIComponent(JSON.stringify([argument]));
-  // Markdown could mistake these characters for the end of the link.
-  const escaped = query.replace(/[!'()*]/g, (character) => `%${character.charCodeAt(0).toString(16)}`);
-  return `command:${command}?${escaped}`;
-}
