@@ -12,10 +12,12 @@ import { cacheFolder, projectRoot, releases, isServerSupported, startView } from
  * @returns {Promise<number>} the exit code of the editor's command
  */
 export async function openDesktop(folders) {
-  const editor = await chooseEditor();
+  const profile = startProfile(process.platform, { home: os.homedir(), cacheFolder, folders });
+  const editor = await chooseEditor(profile);
   const extensions = [projectRoot, startView].map((folder) => `--extensionDevelopmentPath=${folder}`);
   const { command, args, shell } = spawnArguments(editor.file, [
     ...editor.args,
+    `--user-data-dir=${profile}`,
     '--new-window',
     ...extensions,
     ...folders,
@@ -40,9 +42,9 @@ export async function downloadDesktop(version) {
   }
 }
 
-async function chooseEditor() {
-  const home = os.homedir();
-  const installed = editorCommands(process.platform, home).map(findOnPath).find(Boolean);
+/** An installed VS Code keeps the user's extensions, and a downloaded one has none. @param {string} profile */
+async function chooseEditor(profile) {
+  const installed = editorCommands(process.platform, os.homedir()).map(findOnPath).find(Boolean);
   if (installed) return { file: installed, args: [] };
   if (isServerSupported()) {
     throw new SetupError(
@@ -50,9 +52,8 @@ async function chooseEditor() {
     );
   }
   console.log('Neither code nor codium is on PATH. Using a downloaded VS Code instead.');
-  const profile = startProfile(process.platform, { home, cacheFolder });
   return {
     file: await downloadDesktop(releases['1.100'].vscode),
-    args: [`--user-data-dir=${profile}`, `--extensions-dir=${path.join(profile, 'extensions')}`],
+    args: [`--extensions-dir=${path.join(profile, 'extensions')}`],
   };
 }

@@ -9,7 +9,7 @@ export function spawnArguments(
 export function editorCommands(platform: NodeJS.Platform, home: string): string[];
 export function startProfile(
   platform: NodeJS.Platform,
-  folders: { home: string; cacheFolder: string },
+  folders: { home: string; cacheFolder: string; folders: string[] },
 ): string;
 export function shortTemporaryFolder(platform: NodeJS.Platform, usual: string): string;
 export function downloadedExecutable(file: string): string;

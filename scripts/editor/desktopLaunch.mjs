@@ -1,4 +1,5 @@
 // The paths and arguments that start desktop VS Code. The platform is a parameter, so that any system can test all.
+import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -52,15 +53,18 @@ export function editorCommands(platform, home) {
 }
 
 /**
- * Returns the profile that `npm start` gives a downloaded VS Code. On macOS, a profile holds a socket whose path
- * may have 103 bytes, so it cannot be in the checkout.
+ * Returns the profile in which `npm start` opens some folders. Each selection has its own, because a profile has
+ * only one window for an extension in development, which a second start would reload with its old folder. On
+ * macOS, a profile holds a socket whose path may have 103 bytes, so it cannot be in the checkout.
  * @param {NodeJS.Platform} platform
- * @param {{ home: string, cacheFolder: string }} folders
+ * @param {{ home: string, cacheFolder: string, folders: string[] }} paths
  */
-export const startProfile = (platform, { home, cacheFolder }) =>
-  platform === 'darwin'
-    ? `${home}/Library/Caches/log-lens-editor`
-    : path.join(cacheFolder, 'start-profile-desktop');
+export function startProfile(platform, { home, cacheFolder, folders }) {
+  const name = createHash('sha256').update(JSON.stringify(folders)).digest('hex').slice(0, 8);
+  return platform === 'darwin'
+    ? `${home}/Library/Caches/log-lens-editor/${name}`
+    : path.join(cacheFolder, 'start-profile-desktop', name);
+}
 
 /**
  * Returns the folder for temporary profiles. That of a macOS user takes over half of a socket's path.

@@ -59,10 +59,20 @@ describe('desktop VS Code on macOS', () => {
   it('has room for its socket, however long the paths of the checkout and of TMPDIR are', () => {
     const long = home + '/folder'.repeat(20);
     const profiles = [
-      startProfile('darwin', { home, cacheFolder: long }),
+      startProfile('darwin', { home, cacheFolder: long, folders: [long] }),
       `${shortTemporaryFolder('darwin', long)}/log-lens-editor-XXXXXX/profile`,
     ];
     for (const profile of profiles) assert.ok(Buffer.byteLength(`${profile}/1.10-main.sock`) <= 103, profile);
+  });
+
+  it('has a profile for each folder, so that a second start does not reload the first window', () => {
+    const profileOf = (...folders: string[]): string =>
+      startProfile('darwin', { home, cacheFolder: '', folders });
+    assert.equal(profileOf('/logs/a'), profileOf('/logs/a'));
+    assert.equal(
+      new Set([profileOf('/logs/a'), profileOf('/logs/b'), profileOf('/logs/a', '/logs/b')]).size,
+      3,
+    );
   });
 
   it('is looked for on the PATH, and then in Applications', () => {

@@ -16,18 +16,22 @@ const { waitingCommand } = await import(pathToFileURL(path.join(folder, 'waiting
 process.chdir(folder);
 
 // Windows starts only an .exe without a shell, so a preloaded module puts this script in the place of ssh.
+// It also hides consoles, as the editor's Node does.
 fs.writeFileSync(
   'ssh.cjs',
   `if (process.argv.includes('denied')) { console.error('Permission denied (publickey).'); process.exit(255); }
+  // Like OpenSSH, it asks on its console, and not on its standard streams.
+  const fs = require('node:fs');
+  if (process.argv.includes('asks')) fs.writeSync(fs.openSync('//./CONOUT$', 'r+'), 'Password:');
   console.log('==== log-lens archive ====');
-  process.stdout.write(require('node:fs').readFileSync('host.tar.gz'));
+  process.stdout.write(fs.readFileSync('host.tar.gz'));
   process.stdin.resume();`,
 );
 fs.writeFileSync(
   'preload.cjs',
   `const processes = require('node:child_process');
   const { spawn } = processes;
-  processes.spawn = (_, args, options) => spawn(process.execPath, ['ssh.cjs', ...args], options);`,
+  processes.spawn = (_, args, options) => spawn(process.execPath, ['ssh.cjs', ...args], { ...options, windowsHide: true });`,
 );
 
 /** Returns what the terminal shows, and its exit code after a key. @param {string[]} args */

@@ -41,9 +41,10 @@ function answersOn(system, runNode) {
 const onLinux = answersOn('Linux', (paths) => execFileSync(process.execPath, paths, { stdio: 'inherit' }));
 const onWindows = answersOn('Windows', (paths) => wine.runNode(paths));
 
+const home = path.join(wine.driveC, 'Program Files (x86)', 'R&D');
+
 /** Runs the collector of "Collect Logs…" under cmd.exe, from a folder whose name cmd.exe could misread. */
 function checkCollecting() {
-  const home = path.join(wine.driveC, 'Program Files (x86)', 'R&D');
   fs.cpSync(path.join(root, 'dist'), path.join(home, 'dist'), { recursive: true });
   fs.writeFileSync(path.join(home, 'collected.txt'), 'log-lens collect 1\nend\n');
   execFileSync('tar', ['-czf', 'host.tar.gz', './collected.txt'], { cwd: home });
@@ -52,6 +53,14 @@ function checkCollecting() {
     outfile: path.join(home, 'waitingCommand.mjs'),
   });
   wine.runNode([path.join(import.meta.dirname, 'collecting.mjs'), home]);
+}
+
+/** Uses the stand-in for ssh that {@link checkCollecting} has left. */
+function checkQuestions() {
+  const env = {
+    LOG_LENS_COLLECT: Buffer.from(JSON.stringify(['asks', '--output=asked'])).toString('base64'),
+  };
+  assert.match(wine.runInTerminal(home, '--require ./preload.cjs dist/collector.js', env), /Password:/);
 }
 
 /** @type {[name: string, check: () => void][]} */
@@ -63,7 +72,10 @@ const checks = Object.entries(onLinux).map(([name, expected]) => [
     assert.deepEqual(onWindows[name], expected);
   },
 ]);
-checks.push(['the terminal of Collect Logs… waits for a key', checkCollecting]);
+checks.push(
+  ['the terminal of Collect Logs… waits for a key', checkCollecting],
+  ['the terminal of Collect Logs… shows the questions of ssh', checkQuestions],
+);
 
 let failed = 0;
 for (const [name, check] of checks) {

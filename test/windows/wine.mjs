@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from '../support/testFiles.mjs';
@@ -63,6 +63,22 @@ export class Wine {
     const withDrive = (file) =>
       file.startsWith(this.driveC) ? file.replace(this.driveC, 'C:') : `Z:${file}`;
     this.#run(WINDOWS_NODE, ...paths.map((file) => withDrive(file).replaceAll('/', '\\')));
+  }
+
+  /**
+   * Runs Windows Node in a terminal, and returns what that shows.
+   * @param {string} folder the current folder
+   * @param {string} args without characters that a shell would read
+   * @param {Record<string, string>} env
+   */
+  runInTerminal(folder, args, env) {
+    const command = `wine "$WINDOWS_NODE" ${args}`;
+    return execFileSync('script', ['--quiet', '--return', '--command', command, '/dev/null'], {
+      cwd: folder,
+      env: { ...this.#env, ...env, WINDOWS_NODE },
+      encoding: 'utf8',
+      timeout: LIMIT_MS,
+    });
   }
 
   /** Throws with the program's output if it fails. */

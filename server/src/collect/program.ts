@@ -1,11 +1,17 @@
 // The only place where Log Lens starts another program.
-import { spawn } from 'node:child_process';
+import { type ChildProcessWithoutNullStreams, spawn, type StdioOptions } from 'node:child_process';
 import { t } from '#translate';
 import { MINUTE_MS, SECOND_MS } from '../protocol/units.ts';
 import { waitUpTo } from '../reading/promises.ts';
 import { Messages } from './messages.ts';
 
 const MAX_SILENT_MINUTES = 10;
+
+/**
+ * On Windows, the editor's Node gives a program a hidden console unless it inherits a stream. ssh would ask its
+ * questions there, so it also gets our standard error as a fourth stream, which it never uses.
+ */
+const STREAMS: StdioOptions = process.platform === 'win32' ? ['pipe', 'pipe', 'pipe', 2] : 'pipe';
 
 /** A program ended with an error. The message has its last lines. */
 export class ProgramError extends Error {
@@ -36,7 +42,7 @@ export async function* outputOf(
   signal.throwIfAborted();
   // Windows would look in the current folder first, which may hold files from anywhere.
   if (process.platform === 'win32') process.env['NoDefaultCurrentDirectoryInExePath'] = '1';
-  const child = spawn(program, args, { signal });
+  const child = spawn(program, args, { signal, stdio: STREAMS }) as ChildProcessWithoutNullStreams;
   const messages = new Messages(onMessage);
   child.stderr.setEncoding('utf8').on('data', (text: string) => messages.add(text));
   child.on('error', (error: NodeJS.ErrnoException) =>
