@@ -7,13 +7,14 @@ import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { enlargeArchives } from '../support/largeCollection.mjs';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 import { withCaseLogs } from './caseLogs.mjs';
-import { assertEventually, eventually } from './eventually.mjs';
+import { assertEventually, assertThroughout, eventually } from './eventually.mjs';
 import { event } from './incident.mjs';
 
 export const name =
   'Opens bundles from the explorer, correlates from a log in one, and follows a problem into one';
 
 const ROTATED_LOG = '2023-10-24 09:00:00,000 [myid:9] - INFO  [main:QuorumPeer@1480] - FOLLOWING\n';
+const SYSLOG_LINE = 'Oct 25 14:10:01 node-109 systemd[1]: Started Session 7 of user root.\n';
 
 export default async (open) => {
   const folder = createLogFolder();
@@ -84,11 +85,32 @@ export default async (open) => {
     await eventually(workbench.activeTab, (tab) => tab?.name === 'zookeeper.log.1', 'the compressed log');
     await assertEventually(async () => assert.match((await workbench.lineText(1)) ?? '', /FOLLOWING/));
     await workbench.waitForLanguageMode('ZooKeeper Log');
+    await checkAnyName(workbench);
   } finally {
     fs.rmSync(folder, { recursive: true, force: true });
   }
   await withCaseLogs('five-hosts/rack-uplink', (collected) => checkForwardedArchives(open, collected));
 };
+
+/** What has been read as logs opens on a click, whatever its name. Any other archive is left to VS Code. */
+async function checkAnyName(workbench) {
+  const clickFile = async (name) => {
+    await workbench.runCommand('View: Close All Editors');
+    await workbench.runCommand('Focus on Folders View');
+    await workbench.page.locator('.explorer-folders-view .monaco-list-row', { hasText: name }).click();
+  };
+  const tabs = () => workbench.page.locator('.tab .label-name').allInnerTexts();
+  const waitForTab = (name) => assertEventually(async () => assert.deepEqual(await tabs(), [name]));
+  await clickFile('messages-20231025.gz');
+  await waitForTab('messages-20231025');
+  await clickFile('sources.tar.gz');
+  await waitForTab('sources.tar.gz');
+  await assertThroughout(1_000, async () => assert.deepEqual(await tabs(), ['sources.tar.gz']));
+  await clickFile('node-109.tar.gz');
+  await waitForTab('zookeeper.log');
+  await clickFile('zk-77.tar.gz');
+  await waitForTab('zookeeper.log');
+}
 
 /** The archives of `collect` are named after their hosts, and have no `.log-lens` beside them. */
 async function checkForwardedArchives(open, folder) {
@@ -162,13 +184,27 @@ async function checkFirstJump(workbench) {
 
 async function writeFolder(folder) {
   const log = fs.readFileSync(path.join(samplesFolder, 'generated', event('first.readTimedOut').file));
+  await writeArchive(path.join(folder, 'zk-77.tar.gz'), (tar) => {
+    tar.entry({ name: 'var/log/zookeeper/zookeeper.log' }, log);
+    tar.entry({ name: 'var/log/zookeeper/current', type: 'symlink', linkname: 'zookeeper.log' });
+  });
+  fs.mkdirSync(path.join(folder, 'zk-78'));
+  fs.writeFileSync(path.join(folder, 'zk-78/zookeeper.log'), log);
+  const follower = fs.readFileSync(path.join(samplesFolder, 'generated/zk-7-node-109/zookeeper.log'));
+  await writeArchive(path.join(folder, 'node-109.tar.gz'), (tar) =>
+    tar.entry({ name: 'zookeeper.log' }, follower),
+  );
+  await writeArchive(path.join(folder, 'sources.tar.gz'), (tar) =>
+    tar.entry({ name: 'main.c' }, 'int main;'),
+  );
+  fs.writeFileSync(path.join(folder, 'messages-20231025.gz'), zlib.gzipSync(SYSLOG_LINE.repeat(9)));
+}
+
+async function writeArchive(file, addEntries) {
   const tar = pack();
-  tar.entry({ name: 'var/log/zookeeper/zookeeper.log' }, log);
-  tar.entry({ name: 'var/log/zookeeper/current', type: 'symlink', linkname: 'zookeeper.log' });
+  addEntries(tar);
   tar.finalize();
   const parts = [];
   for await (const part of tar) parts.push(part);
-  fs.writeFileSync(path.join(folder, 'zk-77.tar.gz'), zlib.gzipSync(Buffer.concat(parts)));
-  fs.mkdirSync(path.join(folder, 'zk-78'));
-  fs.writeFileSync(path.join(folder, 'zk-78/zookeeper.log'), log);
+  fs.writeFileSync(file, zlib.gzipSync(Buffer.concat(parts)));
 }

@@ -201,6 +201,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.editSetting,
     bundleRequests.close,
     bundleRequests.isCollected,
+    bundleRequests.readLog,
     bundleRequests.stat,
     bundleRequests.read,
   ],

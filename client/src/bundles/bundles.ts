@@ -91,7 +91,7 @@ export class BundleView implements vscode.Disposable {
   async openIfHasLogs(
     file: vscode.Uri,
     token: vscode.CancellationToken,
-  ): Promise<{ readonly isOpened: boolean; readonly problem?: string }> {
+  ): Promise<{ readonly opened?: OpenedBundle; readonly problem?: string }> {
     const params: BundleParams = { uri: file.toString() };
     let problem: string;
     try {
@@ -103,13 +103,13 @@ export class BundleView implements vscode.Disposable {
       if (opened.logs > 0) {
         await this.#setRoot(params.uri, opened);
         await this.#reveal(opened);
-        return { isOpened: true };
+        return { opened };
       }
       problem = noLogsText(opened);
     } catch (error) {
       problem = error instanceof Error ? error.message : String(error);
     }
-    return this.#server.started ? { isOpened: false, problem } : { isOpened: false };
+    return this.#server.started ? { problem } : {};
   }
 
   /** Whether a file inside an archive exists and can be read. */

@@ -13,8 +13,8 @@ export const BINARY_FILE_EDITOR = 'logLens.capture';
 /**
  * Handles a click on a binary file.
  *
- * A compressed log, a capture or a ZooKeeper data file opens as text, and an archive of logs as a bundle. A file
- * that merely has such a name goes to VS Code's own editor. This editor's tab stays open only to show a message.
+ * A compressed log, a capture or a ZooKeeper data file opens as text, and an archive of logs as a bundle, at its
+ * server log. A file that merely has such a name goes to VS Code's own editor. This editor's tab stays open only to show a message.
  */
 export function registerBinaryFileEditor(slices: Slices, bundles: BundleView): vscode.Disposable {
   return vscode.window.registerCustomEditorProvider(BINARY_FILE_EDITOR, {
@@ -29,7 +29,7 @@ export function registerBinaryFileEditor(slices: Slices, bundles: BundleView): v
 }
 
 function openContent(slices: Slices, bundles: BundleView, tab: PlaceholderTab): Promise<void> {
-  if (isArchive(tab.uri.path)) return openArchive(bundles, tab);
+  if (isArchive(tab.uri.path)) return openArchive(slices, bundles, tab);
   const logName = compressedLogName(tab.uri.path);
   return logName === undefined ? openDecoded(slices, tab) : openCompressedLog(slices, bundles, tab, logName);
 }
@@ -48,14 +48,15 @@ async function openCompressedLog(
   tab.close();
 }
 
-async function openArchive(bundles: BundleView, tab: PlaceholderTab): Promise<void> {
+async function openArchive(slices: Slices, bundles: BundleView, tab: PlaceholderTab): Promise<void> {
   const { uri } = tab;
   if (uri.scheme !== 'file') return tab.reopenWithDefaultEditor();
   tab.showMessage(t('Looking for logs in {0}…', path.posix.basename(uri.path)));
-  const result = await bundles.openIfHasLogs(uri, tab.closed);
-  if (result.isOpened) tab.close();
-  else if (result.problem === undefined) await tab.reopenWithDefaultEditor();
-  else tab.showMessage(result.problem);
+  const { opened, problem } = await bundles.openIfHasLogs(uri, tab.closed);
+  if (!opened) return problem === undefined ? tab.reopenWithDefaultEditor() : tab.showMessage(problem);
+  if (opened.serverLog !== undefined && !tab.closed.isCancellationRequested)
+    await openLine(slices, { uri: vscode.Uri.parse(opened.serverLog), line: 0 }, tab.latePlacement());
+  tab.close();
 }
 
 async function openDecoded(slices: Slices, tab: PlaceholderTab): Promise<void> {

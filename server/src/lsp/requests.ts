@@ -6,6 +6,7 @@ import {
   isCollectedBundle,
   listBundle,
   openBundle,
+  readLogIn,
   readBundle,
   statBundle,
 } from '../features/logs/bundle.ts';
@@ -218,6 +219,9 @@ export const requests: Readonly<Record<string, Request>> = {
   [bundleRequests.isCollected]: request(
     (_, params: BundleParams, signal) => isCollectedBundle(params, signal),
     false,
+  ),
+  [bundleRequests.readLog]: request(({ editor }, params: BundleParams, signal) =>
+    readLogIn(editor.workspace, params, signal),
   ),
   [bundleRequests.close]: request(({ editor }, params: BundleParams) =>
     closeBundle(editor.workspace, params),

@@ -7,6 +7,8 @@ export const bundleRequests = {
   open: 'logLens/bundle/open',
   /** Says whether `log-lens collect` wrote an archive, without opening it. */
   isCollected: 'logLens/bundle/isCollected',
+  /** Returns the URI of a log that has been read from an archive or a compressed file, or else null. */
+  readLog: 'logLens/bundle/readLog',
   /** Excludes its logs again. */
   close: 'logLens/bundle/close',
   /** Lists a folder in an archive. */

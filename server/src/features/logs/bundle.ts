@@ -84,6 +84,19 @@ export async function isCollectedBundle({ uri }: BundleParams, signal?: AbortSig
   return withFile(path, (source) => isCollectedArchive(source, signal)).catch(() => false);
 }
 
+/** Returns a log of the workspace that is in an archive or a compressed file on disk, or null if there is none. */
+export async function readLogIn(
+  workspace: Workspace,
+  params: BundleParams,
+  signal?: AbortSignal,
+): Promise<string | null> {
+  const { file } = locationOf(params);
+  const { logs, otherLogs } = await workspace.logsFirst('', signal);
+  const locations = [...logs, ...otherLogs].map(({ uri }) => parseBundleUri(uri));
+  const location = locations.find((other) => other?.file === file);
+  return location ? bundleUri(location) : null;
+}
+
 /** Closes an archive and removes its logs from the workspace. */
 export function closeBundle(workspace: Workspace, params: BundleParams): null {
   const { file } = locationOf(params);

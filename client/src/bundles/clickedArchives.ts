@@ -1,38 +1,44 @@
 import * as vscode from 'vscode';
-import { type BundleParams, bundleRequests } from '#protocol';
+import { BUNDLE_EXTENSION, type BundleParams, bundleRequests } from '#protocol';
 import type { ServerProcess } from '../connection/languageClient.ts';
 import type { Slices } from '../documents/slices.ts';
 import { openLine } from '../navigation/openAt.ts';
+import { isArchive } from './archiveNames.ts';
 import type { BundleView } from './bundles.ts';
 
 /**
- * Replaces VS Code's notice about a binary file with the logs, if the file is an archive of `log-lens collect`.
+ * Replaces VS Code's notice about a binary file with the logs in it, if it is an archive of `log-lens collect`, or an
+ * archive or a compressed log that has been read as logs.
  *
- * Those are named after their hosts. A custom editor for every `.tar.gz` would show in all projects, and compete with
- * other extensions. So the tabs are watched, and any other archive keeps its tab.
+ * Those can have any name. A custom editor for every `.tar.gz` would show in all projects, and compete with other
+ * extensions. So the tabs are watched, and any other archive keeps its tab.
  */
-export function openCollectedArchives(
+export function openClickedArchives(
   server: ServerProcess,
   bundles: BundleView,
   slices: Slices,
   onError: (error: unknown) => void,
 ): vscode.Disposable {
   const checkedTabs = new WeakSet<vscode.Tab>();
-  const isCollected = async (uri: vscode.Uri): Promise<boolean | undefined> => {
-    const params: BundleParams = { uri: uri.toString() };
-    const unnoticed = await server.requestUnnoticed<boolean>(bundleRequests.isCollected, params);
-    return unnoticed ?? server.requestIfRunning(bundleRequests.isCollected, params);
-  };
   const open = async (uri: vscode.Uri): Promise<void> => {
-    if (!(await isCollected(uri)) || !shownTabOf(uri)) return;
-    const opened = await bundles.open(uri);
+    const params: BundleParams = { uri: uri.toString() };
+    const isCollected =
+      GZIPPED_TAR.test(uri.path) &&
+      (await server.requestUnnoticed<boolean>(bundleRequests.isCollected, params));
+    let log = isCollected ? undefined : await server.requestIfRunning<string>(bundleRequests.readLog, params);
+    if (!(isCollected || log) || !shownTabOf(uri)) return;
+    if (isArchive(uri.path)) {
+      const opened = await bundles.open(uri);
+      if (!opened) return;
+      log = opened.serverLog;
+    }
     // The user may have moved on while a large archive was read.
     const tab = shownTabOf(uri);
-    if (!opened || !tab) return;
-    if (opened.serverLog !== undefined) {
+    if (!tab) return;
+    if (log !== undefined) {
       const { viewColumn, isActive } = tab.group;
       const placement = { viewColumn, preview: tab.isPreview, preserveFocus: !isActive };
-      await openLine(slices, { uri: vscode.Uri.parse(opened.serverLog), line: 0 }, placement);
+      await openLine(slices, { uri: vscode.Uri.parse(log), line: 0 }, placement);
     }
     await vscode.window.tabGroups.close(tabsOf(uri), true);
   };
@@ -55,7 +61,7 @@ const GZIPPED_TAR = /\.(?:tgz|tar\.gz)$/i;
 
 function archiveIn({ input }: vscode.Tab): vscode.Uri | undefined {
   if (!(input instanceof vscode.TabInputText)) return undefined;
-  return input.uri.scheme === 'file' && GZIPPED_TAR.test(input.uri.path) ? input.uri : undefined;
+  return input.uri.scheme === 'file' && BUNDLE_EXTENSION.test(input.uri.path) ? input.uri : undefined;
 }
 
 const tabsOf = (uri: vscode.Uri): vscode.Tab[] =>
