@@ -76,6 +76,23 @@ describe('log-lens merge', { concurrency: 2 }, () => {
     ]);
   });
 
+  it('warns once about a time zone that is assumed for several logs', async () => {
+    const { err } = await runCli(['merge', `${folder.path}/node8`, `${folder.path}/node9`]);
+    assert.deepEqual(err.match(/.*assumed.*/g)?.length, 1);
+    assert.match(err, /Time zone \S+ is assumed for 2 logs\./);
+  });
+
+  it('prints only what changed in a tcpmon sample, if routine is hidden', async () => {
+    const sample = (second: number, total: number): string =>
+      ['Rto=204', `RetransTotal=${total}`]
+        .map((field) => tcpmonLine(second).replace('RetransTotal=1', field))
+        .join('');
+    const samples = new LogFolder({ 'export.txt': sample(1698114751, 1) + sample(1698114752, 2) });
+    const { out } = await runCli(['merge', samples.path, '--hide-routine']);
+    assert.match(out, /RetransTotal \+1/);
+    assert.doesNotMatch(out, /Rto/);
+  });
+
   it('breaks ties by the order in which the logs are named', async () => {
     const window = ['--from', '2023-10-24T02:32:31.687Z', '--to', '2023-10-24T02:32:31.687Z', '--json'];
     const zone = ['--zone', 'UTC'];

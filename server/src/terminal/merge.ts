@@ -14,6 +14,7 @@ import { readingProblem } from '../files/logFile.ts';
 import { cached } from '../log/cached.ts';
 import { clockErrorNotes } from '../log/clock.ts';
 import { instant } from '../log/instant.ts';
+import { listsBy } from '../log/listsBy.ts';
 import { formatMoment } from '../log/zone.ts';
 import { floodPrefix } from '../protocol/merged.ts';
 import { visibleText } from '../protocol/visibleText.ts';
@@ -70,9 +71,10 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     const all = mergedRecords(sources, { from, to }, filter, options);
     const records = context ? withContext(all, search, context) : all;
     const isOnScreen = terminalWidth(process.stdout) !== undefined;
-    const folds = isOnScreen && zone !== undefined && args.filter?.hidesRoutine === true && !context;
+    const hidesRoutine = args.filter?.hidesRoutine === true;
+    const folds = isOnScreen && zone !== undefined && hidesRoutine && !context;
     const shown = folds ? withoutTraces(foldFloods(records, filter, MAX_REPEAT_GAP_MS)) : records;
-    const isComplete = await printMerged(shown, zone, isOnScreen, print);
+    const isComplete = await printMerged(shown, zone, { isOnScreen, hidesRoutine }, print);
     const undated = isComplete ? await searchUndatedText(snapshot, sources, search) : undefined;
     for (const { uri, line, text } of undated?.matches ?? [])
       warn(t('{0}: {1}', `${displayPath(uri)}:${line + 1}`, text));
@@ -104,8 +106,7 @@ async function indexLogs(
   for (const dated of logs) {
     const { log, clock } = dated;
     const file = displayPath(log.uri);
-    const { timeBase, describesState } = log.dialect;
-    if (describesState) continue;
+    if (log.dialect.describesState) continue;
     if (!hasDates(dated)) {
       warn(
         clock.undated
@@ -114,8 +115,6 @@ async function indexLogs(
       );
       continue;
     }
-    if (clock.zone.assumed && timeBase === 'local')
-      warn(t('{0}: time zone {1} {2}', file, zoneLabel(clock.zone.name), clock.zone.reason));
     if (clock.zone.plusMinusMs !== undefined) warn(t('{0}: {1}', file, clock.zone.reason));
     try {
       sources.push(await toMergeSource(dated, snapshot));
@@ -127,7 +126,24 @@ async function indexLogs(
       onUnreadable(dated, error);
     }
   }
+  for (const note of assumedZoneNotes(sources)) warn(note);
   return sources;
+}
+
+/** Says once for each time zone which logs it is assumed for. */
+function assumedZoneNotes(logs: readonly DatedLog[]): string[] {
+  const assumed = logs.filter(({ log, clock }) => clock.zone.assumed && log.dialect.timeBase === 'local');
+  return [...listsBy(assumed, ({ clock }) => clock.zone.name)].flatMap(([name, [first, ...others]]) => {
+    if (!first) return [];
+    const file = displayPath(first.log.uri);
+    return others.length === 0
+      ? t('{0}: time zone {1} {2}', file, zoneLabel(name), first.clock.zone.reason)
+      : t(
+          'Time zone {0} is assumed for {1} logs. "log-lens clocks" says why.',
+          zoneLabel(name),
+          others.length + 1,
+        );
+  });
 }
 
 const STACK_FRAME = /\sat [\w$.<>/@-]{1,500}\(|\s\.\.\. \d{1,9} (?:more|common frames)|^\s*$/;
@@ -147,17 +163,22 @@ async function* withoutTraces(
     yield batch.map((folded) => ({ ...folded, lines: [...shorten(folded.lines), ...(folded.chain ?? [])] }));
 }
 
+interface TextStyle {
+  readonly isOnScreen: boolean;
+  readonly hidesRoutine: boolean;
+}
+
 /** Prints records as text in a time zone, or else as JSON. Returns false if standard output was closed. */
 async function printMerged(
   batches: AsyncIterable<readonly FoldedRecord[]>,
   zone: string | undefined,
-  isOnScreen: boolean,
+  style: TextStyle,
   print: Print,
 ): Promise<boolean> {
   const output = new OutputBuffer(print);
   const writerOf = cached((dated: MergeSource) => {
     const source = { ...dated, file: displayPath(dated.log.uri) };
-    return zone === undefined ? jsonWriter(source) : textWriter(source, zone, isOnScreen);
+    return zone === undefined ? jsonWriter(source) : textWriter(source, zone, style);
   });
   for await (const batch of batches)
     for (const record of batch)
@@ -179,8 +200,10 @@ function jsonWriter(source: RecordSource): RecordWriter {
 function textWriter(
   { file, log, clock, node }: RecordSource,
   zone: string,
-  isOnScreen: boolean,
+  { isOnScreen, hidesRoutine }: TextStyle,
 ): RecordWriter {
+  // The message of a tcpmon sample says what changed, and its lines are mostly unchanged counters.
+  const hasOnlyMessage = hidesRoutine && log.recognition.format.languageId === 'tcpmon-export';
   const name = node === undefined || file.split(/[\\/]/).includes(node) ? file : `${node} · ${file}`;
   return ({ record, lines, servers: serverCount, flood, source, followsGap }) => {
     const { line, level = '', stamp } = record;
@@ -189,7 +212,8 @@ function textWriter(
     const end = flood && formatMoment(instant(flood.until), zone).slice(0, 19);
     const until = end && t('until {0}', end.replace(moment.slice(0, 11), ''));
     const firstLine = `${moment}  ${name}:${toDocumentLine(log, line) + 1}  ${level.padEnd(5)}  ${floodPrefix(flood, until)}${message}`;
-    const rest = lines.slice(1).map((continuation) => `    ${visibleText(continuation)}\n`);
+    const below = hasOnlyMessage ? [] : lines.slice(1);
+    const rest = below.map((continuation) => `    ${visibleText(continuation)}\n`);
     const serverCountText = serverCount > 1 ? ` (${t('on {0} servers', serverCount)})` : '';
     return `${followsGap ? '--\n' : ''}${visibleText(firstLine).trimEnd()}${serverCountText}\n${rest.join('')}`;
   };
