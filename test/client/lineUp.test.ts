@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { markLabel } from '../../client/src/views/lineUp/markLabel.ts';
 import { nextPane } from '../../client/src/views/lineUp/nextPane.ts';
-import { countCoveredRows } from '../../client/src/views/lineUp/underPick.ts';
+import { countCoveredRows, withTopRowClear } from '../../client/src/views/lineUp/underPick.ts';
 import {
   betterPartOf,
   type Correlation,
@@ -122,6 +122,17 @@ describe('the rows under the quick pick', () => {
       [1, 2, 3, 4].map((column) => countCoveredRows(grid, column, 14)),
       [16, 16, 5, 0],
     );
+  });
+
+  it('leave room for the mark of the first of three stacked groups, if the others keep theirs', () => {
+    const heights = (...sizes: number[]): unknown =>
+      withTopRowClear({ orientation: 1, groups: sizes.map((size) => ({ size })) })?.groups.map(
+        ({ size }) => size,
+      );
+    assert.deepEqual(heights(236, 237, 237), [390, 160, 160]);
+    assert.equal(heights(400, 400, 400), undefined);
+    assert.equal(heights(150, 150, 150), undefined);
+    assert.equal(heights(355, 355), undefined);
   });
 
   it('are fewer in a larger font', () => {

@@ -32,7 +32,9 @@ export default async (open) => {
   await checkThreeLogs(workbench);
   await checkAllLogs(workbench);
   await checkTabs(await openLeader({ hasWorkspace: false }), firstLine);
-  await checkStacked(await openLeader({ settings: { 'editor.codeLens': false } }), firstLine);
+  const stacked = await openLeader({ settings: { 'editor.codeLens': false } });
+  await checkStacked(stacked, firstLine);
+  await checkThreeStacked(stacked);
   await checkSliceAndClient(
     await openLeader({
       folder: path.join(samplesFolder, 'recorded/incident'),
@@ -229,6 +231,35 @@ async function checkStacked(workbench, leaderLine) {
   await workbench.press('Control+Alt+h');
   await waitForPanes(workbench, 'cursor', [1, leaderLine]);
   await waitForPanes(workbench, 'isActive', [false, true]);
+}
+
+/** The top pane grows while the pick is open, and tabs of the same name show their servers. */
+async function checkThreeStacked(workbench) {
+  const heights = () =>
+    workbench.page
+      .locator('.editor-group-container')
+      .evaluateAll((groups) => groups.map(({ offsetHeight }) => offsetHeight));
+  await workbench.runCommand('View: New Editor Group Below');
+  await workbench.openFile(GC_LOG);
+  await workbench.runCommand('View: Reset Editor Group Sizes');
+  await workbench.runCommand('View: Focus Previous Editor Group');
+  await waitForActive(workbench, LEADER);
+  await workbench.waitUntilStill();
+  const before = await heights();
+
+  await correlate(workbench);
+  await waitUntilReadable(workbench, FOLLOWER_LINE, 0);
+  await workbench.screenshot('line-up-three-stacked');
+  await workbench.press('Enter');
+  await assertEventually(async () => {
+    assert.deepEqual(await heights(), before);
+    assert.deepEqual((await readPanes(workbench))[0].marks, [event('first.exception').line]);
+    const badges = await workbench.page
+      .locator('.tab.active .monaco-icon-label')
+      .evaluateAll((labels) => labels.map((label) => window.getComputedStyle(label, '::after').content));
+    assert.deepEqual(badges.join().match(/#\d/g), ['#8', '#9']);
+  });
+  await workbench.screenshot('line-up-three-stacked-kept');
 }
 
 /** A capture opens as a slice, and its first one ends before the moment. */

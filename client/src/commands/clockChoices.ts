@@ -59,7 +59,7 @@ export function measuredChoices(
   const choices: ClockChoice[] = [];
   if (offset !== undefined && Math.abs(offset - node.offsetMs) >= 1)
     choices.push({
-      label: `$(watch) ${
+      label: `$(clock) ${
         node.correctedMs === undefined
           ? t('Correct the clock of {0} by {1}', name, formatDelta(-offset))
           : t('Save the automatic correction of {0} ({1}) as a setting', name, formatDelta(-offset))
@@ -113,7 +113,7 @@ function offsetToSet({ skew }: NodeClock): number | undefined {
 
 /** Returns the choice that asks the user to enter an offset. */
 export const offsetChoice = (files: ChosenFiles, { clockOffsets }: LogSettings): ClockChoice => ({
-  label: `$(watch) ${t('Enter a clock offset…')}`,
+  label: `$(clock) ${t('Enter a clock offset…')}`,
   description: t('for example +3.2s (ahead) or -47.5s (behind)'),
   apply: async () => {
     const text = await vscode.window.showInputBox({

@@ -25,7 +25,7 @@ export const ASK: vscode.QuickInputButton = {
 
 /** The button that corrects a wrong clock, shown on the rows that it affects. */
 export const CORRECT_CLOCK: vscode.QuickInputButton = {
-  iconPath: new vscode.ThemeIcon('watch'),
+  iconPath: new vscode.ThemeIcon('clock'),
   get tooltip() {
     return t('Correct This Clock…');
   },

@@ -11,8 +11,10 @@ import {
   readGrid,
   rememberLayout,
   restoreLayout,
+  writeGrid,
 } from './layout.ts';
 import { mayBeLog } from './lineUp/editorLines.ts';
+import { withTopRowClear } from './lineUp/underPick.ts';
 import { groupForOtherLogs, isOwnSplit, moveActiveGroupUp } from './otherLogsGroup.ts';
 
 /** The delay before a row is previewed, so that holding an arrow key does not open every log. */
@@ -37,6 +39,8 @@ export class PickPreviews {
   /** The group for logs that are not in view, once one was needed. */
   #group: Promise<vscode.ViewColumn> | undefined;
   #scrollBack: (() => Promise<void>) | undefined;
+  /** Whether the rows have other heights while the pick is open. */
+  #isResized = false;
   #timer: NodeJS.Timeout | undefined;
   #latest = '';
   #opening: Promise<unknown> = Promise.resolve();
@@ -48,6 +52,7 @@ export class PickPreviews {
     const layout = await rememberLayout();
     visit.wayBack.layout = layout;
     const previews = new PickPreviews(services, visit, line, layout);
+    await previews.#raiseTopRow();
     await services.lineUp.begin(previews.#stays, line);
     return previews;
   }
@@ -108,6 +113,7 @@ export class PickPreviews {
     }
     const viewColumn = await this.#column();
     this.#visit.wayBack.landingColumn = viewColumn;
+    await this.#restoreHeights();
     await lineUp.keep();
     const shown = await openAt(this.#services, location, { viewColumn, preview: true });
     await closeOpenedSince(this.#layout, viewColumn, shown);
@@ -140,6 +146,21 @@ export class PickPreviews {
     await this.#closePreviews();
     await this.#services.lineUp.cancel(this.#visit.wayBack.places);
     await this.#moveGroupBack();
+  }
+
+  async #raiseTopRow(): Promise<void> {
+    const grid = this.#layout.grid && withTopRowClear(this.#layout.grid);
+    if (!grid) return;
+    this.#isResized = true;
+    await writeGrid(grid);
+  }
+
+  /** Gives the rows their heights back, unless a preview has added one. The marked lines stay in view. */
+  async #restoreHeights(): Promise<void> {
+    const { grid, groups } = this.#layout;
+    if (!this.#isResized || !grid || groups.length !== vscode.window.tabGroups.all.length) return;
+    await writeGrid(grid);
+    await this.#services.lineUp.keepClear();
   }
 
   async #moveGroupBack(): Promise<void> {
@@ -187,6 +208,7 @@ export class PickPreviews {
 
   async #closePreviews(): Promise<void> {
     await restoreLayout(this.#layout, await this.#group);
+    await this.#restoreHeights();
     await this.#scrollBack?.();
   }
 }

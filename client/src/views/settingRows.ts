@@ -45,7 +45,7 @@ function assumedZoneRow(answer: Correlation, listed: readonly PickRow[]): PickRo
   return [
     {
       key: 'assumed time zone',
-      label: `$(watch)  ${t('Set the Clock…')}`,
+      label: `$(clock)  ${t('Set the Clock…')}`,
       description: escapeLabel(description),
       location: undefined,
       uri: first.uri,

@@ -82,7 +82,7 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
       return withAssignCommand(item, branch.uri);
     }
     case 'timeNote':
-      return withFilesCommand(notesRow(t('Times in doubt'), branch.texts, new vscode.ThemeIcon('watch')));
+      return withFilesCommand(notesRow(t('Times in doubt'), branch.texts, new vscode.ThemeIcon('clock')));
     case 'note':
       return withPageCommand(
         notesRow(t('Scope and caveats'), branch.texts, new vscode.ThemeIcon('info')),
@@ -93,10 +93,10 @@ export function treeItem(branch: IncidentBranch): vscode.TreeItem {
   }
 }
 
-/** Creates one row for some notes, which are in its tooltip. */
+/** Creates one row for some warnings, which are in its tooltip. */
 function notesRow(label: string, texts: readonly string[], icon: vscode.ThemeIcon): vscode.TreeItem {
   const item = createRow(label, { icon });
-  item.description = texts.length === 1 ? t('1 note') : t('{0} notes', texts.length);
+  item.description = texts.length === 1 ? t('1 warning') : t('{0} warnings', texts.length);
   item.tooltip = texts.map((text) => visibleText(text)).join('\n');
   return item;
 }

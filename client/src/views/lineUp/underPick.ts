@@ -15,6 +15,24 @@ export function countCoveredRows(grid: Grid | undefined, column: number, fontSiz
   return Math.max(0, Math.ceil(coveredPx / (fontSize * LINE_HEIGHT)));
 }
 
+/** A group of this height shows a marked line and its label below the pick. */
+const CLEAR_HEIGHT_PX = PICK_HEIGHT_PX + 45;
+/** A group of this height still shows a marked line and its label. */
+const MIN_HEIGHT_PX = HEADER_PX + 60;
+
+/** Returns a grid whose top row extends below the pick, if three or more rows leave it covered and have the room. */
+export function withTopRowClear({ orientation, groups }: Grid): Grid | undefined {
+  const [top, ...below] = groups;
+  if (orientation !== 1 || !top || below.length < 2 || (top.size ?? 0) >= CLEAR_HEIGHT_PX) return undefined;
+  const total = groups.reduce((sum, { size = 0 }) => sum + size, 0);
+  const size = Math.floor((total - CLEAR_HEIGHT_PX) / below.length);
+  if (size < MIN_HEIGHT_PX) return undefined;
+  return {
+    orientation,
+    groups: [{ ...top, size: CLEAR_HEIGHT_PX }, ...below.map((row) => ({ ...row, size }))],
+  };
+}
+
 /** Lists the upper edge of each group in a cell, in the order of their columns. */
 function topsOf({ groups }: GridCell, isStacked: boolean, top: number): number[] {
   if (!groups) return [top];
