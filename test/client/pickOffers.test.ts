@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import {
-  initialRow,
   pickLayout,
   type RankedRow,
   searchRows,

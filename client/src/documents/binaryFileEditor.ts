@@ -53,10 +53,11 @@ async function openArchive(slices: Slices, bundles: BundleView, tab: Placeholder
   if (uri.scheme !== 'file') return tab.reopenWithDefaultEditor();
   tab.showMessage(t('Looking for logs in {0}…', path.posix.basename(uri.path)));
   const { opened, problem } = await bundles.openIfHasLogs(uri, tab.closed);
-  if (!opened) return problem === undefined ? tab.reopenWithDefaultEditor() : tab.showMessage(problem);
-  if (opened.serverLog !== undefined && !tab.closed.isCancellationRequested)
+  if (opened?.serverLog !== undefined && !tab.closed.isCancellationRequested)
     await openLine(slices, { uri: vscode.Uri.parse(opened.serverLog), line: 0 }, tab.latePlacement());
-  tab.close();
+  if (opened) tab.close();
+  else if (problem === undefined) await tab.reopenWithDefaultEditor();
+  else tab.showMessage(problem);
 }
 
 async function openDecoded(slices: Slices, tab: PlaceholderTab): Promise<void> {
