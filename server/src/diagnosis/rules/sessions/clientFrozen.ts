@@ -15,6 +15,7 @@ import {
   READ_TIMEOUT_SHARE,
 } from '../../../facts/sessions/disruption.ts';
 import { eventsBetween } from '../../../facts/sessions/eventsBetween.ts';
+import { findLeaderStall } from '../../../facts/sessions/leaderStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
 import { type Instant, shift } from '../../../log/instant.ts';
 import type { Certainty } from '../../../protocol/incidents.ts';
@@ -44,6 +45,8 @@ export const clientFrozen: Rule = {
     const freeze = findFreeze(disruption, cluster) ?? freezeBetweenLines(disruption, cluster);
     if (!client || !freeze) return undefined;
     const { certainty, length, line, since, detail } = freeze;
+    // A leader that stalls closes the connection of an expired session late.
+    if (length === undefined && (await findLeaderStall(disruption, cluster))) return undefined;
     const isWithoutGc = line.isGc === false;
     const gcMs = (await findCausingGcPauses(disruption, cluster)).reduce(
       (sum, pause) => sum + pause.to - pause.from,

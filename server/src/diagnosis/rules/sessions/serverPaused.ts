@@ -8,6 +8,7 @@ import {
   expiryEvidence,
   lossEvidence,
 } from '../../../facts/sessions/disruption.ts';
+import { findLeaderStall } from '../../../facts/sessions/leaderStalls.ts';
 import {
   findCausingFsync,
   findCausingServerPause,
@@ -32,7 +33,7 @@ export const serverPaused: Rule = {
   doc: {
     title: "The client's server paused or froze",
     evidence:
-      "The client's server, or the leader, paused or froze while the client waited for it. A long fsync before an expiry makes that possible. It is likely if the server is silent until several sessions have expired, and then finds several connections closed at once. In the client's log alone: a read timeout on time, after which another server accepts the session at once.",
+      "The client's server, or the leader, paused or froze while the client waited for it. A long fsync before an expiry makes that possible. It is likely if the server is silent until several sessions have expired, and then finds several connections closed at once. It is possible if a silent leader finds a connection closed only after its client has asked two followers for the session. In the client's log alone: a read timeout on time, after which another server accepts the session at once.",
     lookalike:
       "A broken link to that one server. The client's log cannot rule it out, so the pause must show in the servers' logs.",
     fix: 'The finding has the steps for that pause. If the connect string has only that server, add the others.',
@@ -44,7 +45,11 @@ export const serverPaused: Rule = {
     if (findCausingOutages(disruption, cluster).length > 0) return undefined;
     const stall = findCausingFsync(disruption, cluster);
     if (stall) return describeFsync(stall, disruption, cluster);
-    return (await findUnloggedFreeze(disruption, cluster)) ?? findSilentServer(disruption);
+    return (
+      (await findUnloggedFreeze(disruption, cluster)) ??
+      (await findSilentLeader(disruption, cluster)) ??
+      findSilentServer(disruption)
+    );
   },
 };
 
@@ -120,6 +125,33 @@ async function findUnloggedFreeze(
     ...finding,
     text: t('{0} probably paused or froze', name),
     evidence: [asEvidence(freeze.hangUp, title), ...finding.evidence],
+  };
+}
+
+async function findSilentLeader(
+  disruption: Disruption,
+  cluster: Cluster,
+): Promise<SessionFinding | undefined> {
+  const stall = disruption.events.length > 0 && (await findLeaderStall(disruption, cluster));
+  if (!stall) return undefined;
+  const name = serverName(stall.leader);
+  return {
+    certainty: 'possible',
+    servers: [stall.leader],
+    variant: 'leader',
+    guess: { suspects: t('a pause or freeze of that server, or a broken link to it') },
+    label: t('No answer from the leader'),
+    text: t('{0} (leader) did not answer', name),
+    detail: t('It logged nothing while its followers waited for it.'),
+    fix: () => [
+      t('Check the GC log of {0}, and its host for CPU throttling or swapping at that time.', name),
+      t('Check the network link and the firewall of the host of {0}.', name),
+    ],
+    evidence: [
+      asEvidence(stall.hangUp, t('{0} noticed late that a client had left', name)),
+      lossEvidence(disruption),
+      expiryEvidence(disruption),
+    ],
   };
 }
 
