@@ -35,7 +35,9 @@ export function isNotableWait(wait: JoinWait): boolean {
   if ((isOpen ?? shownBy === 'messages') && failuresIn(server, wait).length > 0) return true;
   if (shownBy === 'messages' && isOpen) return true;
   if (shownBy === 'roles' && isStartUnknown) return nextRole.beganBefore ?? to - from >= server.timeoutMs;
-  return to - from >= (isOpen ? 2 * server.timeoutMs : MAX_NORMAL_STARTUP_MS);
+  // On a busy host, a start alone may take several timeouts.
+  const startedAt = nextRole.role === 'starting' ? nextRole.to : from;
+  return to - from >= MAX_NORMAL_STARTUP_MS || (isOpen === true && to - startedAt >= 2 * server.timeoutMs);
 }
 
 /** Finds the times in which a server may have been failing to start or to join. */

@@ -98,6 +98,10 @@ function observedFirstRole(
   // If its process ended and it has not joined since, its log begins in the middle of the next start.
   const lastSeen = early.findLast(({ role, at }) => role !== 'looking' && at < first.from);
   if (second.role === 'looking' && lastSeen?.role === 'down') return undefined;
+  // Each process counts its elections from 1, so this one has had no role yet.
+  const isFirstVote = ({ at, vote }: PeerObservation): boolean =>
+    vote?.kind === 'looking' && vote.round === 1 && second.from <= at && at <= second.to;
+  if (second.role === 'looking' && observations.some(isFirstVote)) return undefined;
   return early.some(({ how, at }) => at >= first.from - timeoutMs && how !== undefined && how !== 'looking')
     ? (early.findLast(({ role }) => role === 'leading' || role === 'following')?.role ?? 'following')
     : undefined;

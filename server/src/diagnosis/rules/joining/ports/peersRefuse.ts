@@ -17,6 +17,7 @@ import {
   elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
+import { periodBegunBy } from '../../../../facts/roles/periods.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findingParts.ts';
@@ -114,8 +115,8 @@ export const peersRefuse: ExcerptRule = {
 };
 
 /**
- * Drops the failed connection attempts that precede the last time that either server found a leader. At
- * level WARN, that shows only as the zxid warning about the first proposal.
+ * Drops the failed attempts to connect to a peer that was starting, and those before the last time that either server
+ * found a leader. At level WARN, that shows only as the zxid warning about the first proposal.
  */
 async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cluster): Promise<Message[]> {
   const joinedAt = new Map<number | undefined, number>();
@@ -129,5 +130,10 @@ async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cl
     const joined = joinedAt.get(myid);
     return joined !== undefined && joined >= at;
   };
-  return dials.filter((dial) => !joinsFrom(dial.server.myid, dial.at) && !joinsFrom(peerIdOf(dial), dial.at));
+  const wasStarting = (dial: Message): boolean =>
+    servers.some((peer) => peer.myid === peerIdOf(dial) && periodBegunBy(peer, dial.at)?.role === 'starting');
+  return dials.filter(
+    (dial) =>
+      !joinsFrom(dial.server.myid, dial.at) && !joinsFrom(peerIdOf(dial), dial.at) && !wasStarting(dial),
+  );
 }
