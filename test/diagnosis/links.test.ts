@@ -124,6 +124,23 @@ describe('a server whose log ends before its leader times out', () => {
 
   it('is not reported as frozen if its log ends long before', () =>
     checkNoDiagnosis('frozen/still-silent', endingAt('10:00:30')));
+
+  const withCronUntil = (time: string): Files => ({
+    ...endingAt('10:00:30'),
+    'zk-1/cron': ['10:00:20', time]
+      .map((at) => `Mar  2 ${at} zk-1 CRON[41]: (root) CMD (/opt/heartbeat)\n`)
+      .join(''),
+  });
+
+  it('may be frozen if that log is only quiet, because its host went on logging', () =>
+    checkDiagnosis('frozen/still-silent', withCronUntil('10:02:00'), {
+      certainty: 'possible',
+      words: /Possible causes: a frozen process\./,
+      evidence: /Read timed out/,
+    }));
+
+  it('is not reported as frozen if the logs of its host end early too', () =>
+    checkNoDiagnosis('frozen/still-silent', withCronUntil('10:00:50')));
 });
 
 describe('a sync that never ends', () => {

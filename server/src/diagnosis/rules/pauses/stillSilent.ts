@@ -5,6 +5,7 @@ import { checkKernelLog } from '../../../advice/inspect.ts';
 import { asTimeMark, lastLineUpTo } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
+import { didHostLogAfter } from '../../../facts/pauses/hostActivity.ts';
 import { lastRecordOf } from '../../../facts/pauses/logSilences.ts';
 import { instant } from '../../../log/instant.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
@@ -19,7 +20,7 @@ export const stillSilent: Rule = {
   doc: {
     title: 'A server is still frozen, or its host is down',
     evidence:
-      'Its log ends just when the others last heard from it, and they time out instead of seeing its connections close. A server that is only cut off goes on logging, and a process that ends closes its connections.',
+      'Its log ends just when the others last heard from it, or earlier while other logs of its host go on. They time out instead of seeing its connections close. A server that is only cut off goes on logging, and a process that ends closes its connections.',
     fix: 'Check whether the host is up. If the process is still there, check its state and take a [thread dump](#collect-evidence) before you restart it.',
   },
   async whyDown(outage, cluster) {
@@ -34,13 +35,18 @@ export const stillSilent: Rule = {
       return undefined;
     const last = lastRecordOf(server, cluster);
     // A log that ends at another time may only have been collected earlier.
-    if (Math.abs(nextRole.from - last) > 2 * server.pingMs) return undefined;
+    const endsThen = Math.abs(nextRole.from - last) <= 2 * server.pingMs;
+    const dueAt = peerReport.loggedAt + 2 * server.pingMs;
+    const isOnlyQuiet = last < nextRole.from && (await didHostLogAfter(server, dueAt, cluster));
+    if (!endsThen && !isOnlyQuiet) return undefined;
     const name = serverName(server);
     const timeout = peerReport.reporter.troubles.find((trouble) => isSameLine(trouble, peerReport.location));
     return {
       certainty: 'possible',
       servers: [server],
-      guess: { suspects: t('a frozen process, or a host that went down') },
+      guess: {
+        suspects: isOnlyQuiet ? t('a frozen process') : t('a frozen process, or a host that went down'),
+      },
       label: t('Not responding'),
       verbPhrase: t('stopped responding and logging'),
       verbPhraseForAll: () => t('stopped responding and logging'),
