@@ -4,7 +4,7 @@ import { describe, it } from 'node:test';
 import { logsToVisit, pickLayout } from '../../client/src/views/pickLines.ts';
 import { formatEvidence } from '../../server/src/features/correlate/evidence.ts';
 import { locationsInOtherLogs } from '../../server/src/features/correlate/locationsInOtherLogs.ts';
-import { ensemble, type Files, follows, leads, runs, serverLog } from '../support/diagnosis.ts';
+import { ensemble, type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import {
   accepts,
   correlateFrom,
@@ -24,6 +24,14 @@ describe('the other end of a quorum connection', () => {
     1: [losesLeader('10:03:30.000', 'SocketException: Broken pipe')],
     3: [...JOINS, timesOut('10:01:00.000', 1), goodbye('10:01:00.001', 1), runs('10:03:30.001')],
   });
+  const afterWrongId = {
+    ...frozenFollower,
+    'zk-1/zookeeper.log': [
+      serverLog(1, starts('09:58:00'), follows('09:58:02')),
+      serverLog(7, starts('09:59:00')),
+      frozenFollower['zk-1/zookeeper.log'],
+    ].join(''),
+  };
   const frozenLeader = ensemble({
     1: [losesLeader('10:01:00.000'), follows('10:01:02'), losesLeader('10:02:00.000')],
     2: [
@@ -66,6 +74,7 @@ describe('the other end of a quorum connection', () => {
     ['the exception of the follower in a GOODBYE', TWO_DROPPED, 'zk-3/zookeeper.log GOODBYE /10.0.0.1', 'zk-1', 'server 1 · about server 3 · −3 ms | 10:01:00,000 Exception when following the l'],
     ['only a warning in the log of another follower', TWO_DROPPED, 'zk-3/zookeeper.log GOODBYE /10.0.0.1', 'zk-2', 'server 2 · 0 ms | 10:01:00,003 Exception when following the l'],
     ['what a frozen follower logged minutes later', frozenFollower, 'zk-3/zookeeper.log Read timed out', 'zk-1', 'server 1 · about server 3 · +2 min 30 s | 10:03:30,000 Exception when following the l'],
+    ['the same, if it once ran with a wrong myid', afterWrongId, 'zk-3/zookeeper.log Read timed out', 'zk-1', 'server 1 · about server 3 · +2 min 30 s | 10:03:30,000 Exception when following the l'],
     ['what the leader had logged by then', frozenFollower, 'zk-1/zookeeper.log Broken pipe', 'zk-3', 'server 3 · about server 1 · −2 min 30 s | 10:01:00,000 Unexpected exception causing s'],
     ['what a frozen leader logged a minute later', frozenLeader, 'zk-1/zookeeper.log 10:01:00,000', 'zk-3', 'server 3 · about server 1 · +1 min | 10:02:00,100 ******* GOODBYE /10.0.0.1:4000'],
     ['the loss of that leader, and not of the next', frozenLeader, 'zk-3/zookeeper.log GOODBYE /10.0.0.1', 'zk-1', 'server 1 · about server 3 · −1 min | 10:01:00,000 Exception when following the l'],

@@ -125,14 +125,15 @@ function withWriters(lines: readonly LinkLine[], ensemble: Ensemble): LinkLine[]
     (node?.myid === undefined && new Set(lines.map(({ side }) => side)).size > 1) ||
     writersOf(ensemble.roster.factsByLog.get(uri)?.facts ?? []).length > 1 ||
     lines.some(({ side, learner }) => side === 'leader' && learner !== undefined && learner === node?.myid);
-  const logNode = isMixed ? undefined : node;
   return lines.map((line) => {
-    const writer = line.writer ?? logNode?.myid;
+    const writer = line.writer ?? (isMixed ? undefined : node?.myid);
+    // A server that ran with a wrong myid for a while still wrote the lines that have its own.
+    const isOwn = writer === node?.myid && (!isMixed || writer !== undefined);
     return {
       ...line,
       writer,
       learner: line.side === 'learner' ? writer : line.learner,
-      node: writer === logNode?.myid ? logNode?.name : undefined,
+      node: isOwn ? node?.name : undefined,
     };
   });
 }
