@@ -113,31 +113,26 @@ export function beforeQuotes(finding: Finding, style: OutputStyle): Quote[] {
   const actions = actionQuotes(finding, style);
   if (actions.length > 0) return actions;
   const from = startOf(finding);
-  const rows = (finding.unusual ?? []).filter((row) => mayHaveLedTo(finding, row));
-  // Without a cause, each unusual line may be the only clue.
-  return (hasOpenCause(finding.cause) ? rows : rows.slice(0, 1)).flatMap((row) =>
-    row.lines.slice(0, 1).map((line) => {
-      const leadMs = from - row.instant;
-      const distance = leadMs > SLACK_MS && t('{0} earlier', formatDuration(leadMs));
-      const quote = evidenceQuote(line, style);
-      const note = [distance, neededLabelOf(row)].filter(Boolean).join(' · ');
-      return { ...quote, text: shortMessage(quote.text), note, isCause: false };
-    }),
-  );
+  const row = finding.unusual?.find((unusual) => mayHaveLedTo(finding, unusual));
+  const line = row?.lines[0];
+  if (!row || !line) return [];
+  const leadMs = from - row.instant;
+  const distance = leadMs > SLACK_MS && t('{0} earlier', formatDuration(leadMs));
+  const quote = evidenceQuote(line, style);
+  const note = [distance, neededLabelOf(row)].filter(Boolean).join(' · ');
+  return [{ ...quote, text: shortMessage(quote.text), note, isCause: false }];
 }
 
-/** Leaves out a look, what came too early for a sudden fault, and what the fault itself may have caused. */
+/** Leaves out a look, a unit that was stopped, what came too early for a sudden fault, and what the fault itself may have caused. */
 function mayHaveLedTo(finding: Finding, { instant, lines: [line] }: UnusualRow): boolean {
   const text = line?.text ?? '';
   const leadMs = startOf(finding) - instant;
   const action = readAction(text);
   const isOpen = hasOpenCause(finding.cause);
-  const sudden = suddenFaultOf(finding.cause) ?? (action && isOpen ? 'unknown' : undefined);
+  const sudden = suddenFaultOf(finding.cause) ?? (isOpen ? 'unknown' : undefined);
   const { program } = splitSyslogMessage(text);
-  // The kernel reports conditions that last. Without a cause, so may any daemon of the host.
-  const mayBeCondition = program === 'kernel' || (program !== '' && !action && isOpen);
-  const isTooEarly = sudden && !mayBeCondition && leadMs > maxLeadMsOf(sudden) + SLACK_MS;
-  if (isTooEarly) return false;
+  if (sudden && leadMs > maxLeadMsOf(sudden) + SLACK_MS) return false;
+  if (action?.kind === 'stop') return false;
   if (action && (onlyReads(action) || (action.kind === 'start' && leadMs > LEAD_MS))) return false;
   if (action || program !== '') return instant <= (finding.beganBy ?? startOf(finding)) + SLACK_MS;
   // An application may notice a fault before the servers' logs show it.
