@@ -47,6 +47,11 @@ describe('the judge of the history', () => {
 
   it('fails writes that resume too early', () => {
     const short = { ...GAP, to: 40_000 };
-    assert.deepEqual(falseClaims(short, short), ['zk1 served', 'writes were possible']);
+    assert.deepEqual(falseClaims(short, short), ['zk1 served', 'writes were possible', 'there was a leader']);
+  });
+
+  it('fails a missing election, even if that is shorter than a timeout', () => {
+    const late = { ...GAP, from: GAP.from + 5_000 };
+    assert.deepEqual(falseClaims(late, late), ['there was a leader']);
   });
 });

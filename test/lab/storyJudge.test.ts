@@ -153,6 +153,19 @@ const cuttingOff = (...servers: string[]): object => ({
 const onUplink = (cutOff: object[], quorum: object[]): object =>
   withCause({ id: 'network/timeout', sides: { cutOff, quorum } });
 const KILLED = { id: 'ended/killed', certainty: 'likely', servers: [zk2] };
+const BUG = { id: 'internal-error/following', certainty: 'proven', servers: [zk1] };
+const cutOff = (host: string): object => ({
+  alsoSeen: [
+    { id: 'client-link/cut', certainty: 'likely', servers: [], words: `Cut off · agent on ${host}` },
+  ],
+});
+/** The client on zk1 learns only at second 100 that its session is lost. */
+const learningLate = (connectedAt: number[]): object => ({
+  ...TRUTH,
+  members: [{ host: 'app1', seenAt: 35_500, goneAt: 36_000 }],
+  clients: [client('zk1', { disconnectedAt: [33_000], connectedAt, lostSessionAt: [100_000] })],
+});
+const WITHOUT_END = { endUnknown: true, sessionsExpired: 1 };
 const answerWith = (...incidents: object[]): object => ({
   incidents,
   problems: [],
@@ -174,6 +187,13 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
     ['another cause', withCause({ id: 'frozen/process' }), ['false cause', 'absent cause']],
     ['another server', withCause({ servers: [zk2] }), ['false cause', 'absent cause']],
     ['a suspect', withCause({ id: 'frozen/process', certainty: 'possible' }), ['absent cause']],
+    ['a bug that was hit', { alsoSeen: [BUG] }, [], { ...TRUTH, defects: [{ host: 'zk1', at: 45_000 }] }],
+    [
+      'a bug of another server',
+      { alsoSeen: [BUG] },
+      ['false cause'],
+      { ...TRUTH, defects: [{ host: 'zk2', at: 45_000 }] },
+    ],
     ['a repair before the real one', withCause({ fixedAt: 38_000 }), ['false cause']],
     ['the kill of a server that is still starting', { alsoSeen: [KILLED] }, [], afterKill(30_800)],
     ['the kill of a server that is back', { alsoSeen: [KILLED] }, ['false cause'], afterKill(25_000)],
@@ -286,6 +306,10 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
       ['false clients'],
       { ...TRUTH, faults: [{ ...TRUTH.faults[0], peer: 'zk1' }] },
     ],
+    ['another finding about a client that was cut off', cutOff('zk1'), []],
+    ['another finding about a client that was not', cutOff('app1'), ['false clients']],
+    ['a session that was lost without a return', WITHOUT_END, [], learningLate([])],
+    ['a session that was lost after a return', WITHOUT_END, ['false clients'], learningLate([60_000])],
     [
       'a freeze of a running client',
       { alsoSeen: [{ id: 'client-frozen/late', certainty: 'likely', servers: [] }] },

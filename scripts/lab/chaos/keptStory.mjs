@@ -17,20 +17,27 @@ export function linesOf(logs, host, file, { steps }) {
   const step = steps.find((any) => any.host === host);
   const lines = [];
   let offsetMs = 0;
-  for (const [index, text] of (existsSync(path) ? readFileSync(path, 'utf8') : '').split('\n').entries()) {
+  const all = (existsSync(path) ? readFileSync(path, 'utf8') : '').split('\n');
+  for (const [index, text] of all.entries()) {
     const [, day, time, ms] = /^(\d{4}-\d\d-\d\d) ([\d:]{8}),(\d{3})/.exec(text) ?? [];
     if (!day) continue;
     const shown = Date.parse(`${day}T${time}.${ms}Z`);
     const wentBack = shown < (lines.at(-1)?.at ?? 0) - 1000;
     if (step && (step.ms > 0 ? shown >= step.at + step.ms : wentBack)) offsetMs = step.ms;
-    lines.push({ place: `${host}/${file}:${index + 1}`, at: shown - offsetMs, text });
+    lines.push({
+      place: `${host}/${file}:${index + 1}`,
+      at: shown - offsetMs,
+      text,
+      next: all[index + 1] ?? '',
+    });
   }
   return lines;
 }
 
 /**
  * Adds `strays`: when sessions were expired that never had an ephemeral znode, such as one whose client missed the
- * reply to its request. Nothing else shows them, so they may be counted or not.
+ * reply to its request. Nothing else shows them, so they may be counted or not. `defects` are the bugs of ZooKeeper
+ * itself that a story happened to hit.
  * @param {Truth} truth @param {string} logs @returns {Truth}
  */
 export function withStrays(truth, logs) {
@@ -41,8 +48,16 @@ export function withStrays(truth, logs) {
       const session = /Expiring session (0x\w+)/.exec(text)?.[1];
       if (session && !known.has(session)) strays.set(session, at);
     }
-  return { ...truth, strays: [...strays.values()] };
+  return { ...truth, strays: [...strays.values()], defects: findDefects(truth, logs) };
 }
+
+/** @param {Truth} truth @param {string} logs */
+const findDefects = (truth, logs) =>
+  Object.keys(truth.modeChanges).flatMap((host) =>
+    linesOf(logs, host, SERVER_LOG, truth)
+      .filter(({ next }) => next.startsWith('java.lang.NullPointerException'))
+      .map(({ at }) => ({ host, at })),
+  );
 
 /**
  * Finds the victim's first warning after each fault, without its repeats. If the victim logged none, it is the first

@@ -46,6 +46,7 @@
  * @property {Record<string, { at: number, mode: string }[]>} modeChanges from `srvr`; `out` if it showed no mode
  * @property {Member[]} members
  * @property {number[]} [strays] added for the judge by `withStrays`
+ * @property {{ host: string, at: number }[]} [defects] also added by `withStrays`
  * @property {Client[]} clients
  * @property {Disturbance[]} disturbances
  * @property {Step[]} steps

@@ -101,6 +101,13 @@ const earlierEnds = (truth, finding) =>
       ),
   );
 
+/** Whether a cause names a bug that its server really hit at that time. */
+const namesDefect = ({ id, servers }, finding, { defects = [] }) =>
+  id.startsWith('internal-error/') &&
+  defects.some(
+    ({ host, at }) => servers.map(nameOf).includes(host) && contains(widened(finding, SLACK_MS), at),
+  );
+
 /** @param {import('./facts.mjs').Finding} finding */
 export const causesOf = ({ cause, alsoSeen = [] }) => [cause, ...alsoSeen];
 
@@ -111,7 +118,7 @@ export const causes = {
       const { id, certainty, servers, fixedAt } = cause;
       // The logs show a step only at some time after it.
       const faults = id.startsWith('clock/') ? truth.faults : faultsNear(truth, finding);
-      if (id.startsWith('unknown/') || OF_CLIENTS.test(id)) continue;
+      if (id.startsWith('unknown/') || OF_CLIENTS.test(id) || namesDefect(cause, finding, truth)) continue;
       // An earlier end is true of its server, but is not what began this finding.
       const earlier = cause === finding.cause ? [] : earlierEnds(truth, finding);
       const fitting = [...faults, ...earlier].filter(

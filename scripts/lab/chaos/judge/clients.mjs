@@ -27,6 +27,9 @@ const claimsOf = ({ affectedClients = [], clients = [] }) =>
 /** The hosts of the clients that a finding without an outage is about. */
 const hostsOf = (finding) => (finding.outages?.length > 0 ? [] : claimsOf(finding).map(({ host }) => host));
 
+/** Correlate names the other findings of a time by their titles, which end with their clients. */
+const hostsNamedBy = ({ words = '' }) => [...words.matchAll(/\bagent on (\w+)/g)].map(([, host]) => host);
+
 /**
  * Finds the freeze of a client at whose end a finding about that client is dated. A frozen client logs nothing.
  * @param {import('./facts.mjs').Finding} finding @param {import('./facts.mjs').Truth} truth
@@ -97,17 +100,24 @@ export const clients = {
     const reach = widened(finding, SLACK_MS, LONG_TIMEOUT_MS + SLACK_MS);
     const isNear = (at) => contains(reach, at);
     for (const { host, lostSession } of claimsOf(finding)) {
-      const { disconnectedAt = [], lostSessionAt = [] } =
-        truth.clients.find((client) => client.host === host) ?? {};
+      const {
+        connectedAt = [],
+        disconnectedAt = [],
+        lostSessionAt = [],
+      } = truth.clients.find((client) => client.host === host) ?? {};
       const expiredAt = truth.members.filter((member) => member.host === host).map(({ goneAt }) => goneAt);
-      const losses = [...lostSessionAt, ...expiredAt];
+      // A finding without a known end is dated by the lost connection, and the session may end much later.
+      const isFatal = (at) =>
+        lostSessionAt.some((end) => at <= end && !connectedAt.some((back) => at < back && back < end));
+      const fatalAt = finding.endUnknown ? disconnectedAt.filter(isFatal) : [];
+      const losses = [...lostSessionAt, ...expiredAt, ...fatalAt];
       const isTrue = (lostSession ? losses : [...losses, ...disconnectedAt]).some(isNear);
       const statement = `the client on ${host} lost its ${lostSession ? 'session' : 'connection'} after ${formatTime(finding.from)}`;
       yield check(isTrue, statement, 'it kept it');
     }
-    const hosts = hostsOf(finding);
     for (const cause of causesOf(finding)) {
       if (!OF_CLIENTS.test(cause.id)) continue;
+      const hosts = cause === finding.cause ? hostsOf(finding) : hostsNamedBy(cause);
       if (cause.certainty === 'possible') {
         yield* judgeSilentServer(cause, hosts, finding, truth);
         continue;

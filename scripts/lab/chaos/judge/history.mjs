@@ -7,6 +7,7 @@ import {
   outOfService,
   SLACK_MS,
   TIMEOUT_MS,
+  widened,
   withoutMode,
 } from './facts.mjs';
 
@@ -56,11 +57,18 @@ function claimsAbout(server, truth) {
 }
 
 /** @param {{ roles: Role[] }[]} servers @param {Span[]} noWrites @param {Truth} truth @returns {Claim[]} */
-function claimsAboutWrites(servers, noWrites, { faults, gaps }) {
+function claimsAboutWrites(servers, noWrites, { faults, gaps, modeChanges }) {
   // A standalone server accepts writes, which says nothing about the ensemble.
   if (faults.some(({ name }) => name === 'member-standalone')) return [];
   // Short gaps may follow each other so closely that no sample shows the writes between them.
   const longGaps = gaps.any.filter(({ from, to }) => to - from > UNLOGGED_MS);
+  // An election leaves lines, however short it is.
+  const elections = Object.values(modeChanges)
+    .flat()
+    .filter(({ mode }) => mode === 'leader');
+  const leaderless = gaps.any.filter((gap) =>
+    elections.some(({ at }) => contains(widened(gap, 0, SECOND_MS), at)),
+  );
   const led = servers.flatMap(({ roles }) =>
     roles.filter(({ role, serving }) => role === 'leading' && serving),
   );
@@ -71,6 +79,12 @@ function claimsAboutWrites(servers, noWrites, { faults, gaps }) {
       claimed: led,
       isTrue: (at) => isInAny(noWrites, at) || !isInAny(longGaps, at),
       slackMs: UNLOGGED_MS,
+    },
+    {
+      text: 'there was a leader',
+      claimed: led,
+      isTrue: (at) => isInAny(noWrites, at) || !isInAny(leaderless, at),
+      slackMs: SLACK_MS,
     },
   ];
 }
