@@ -12,10 +12,11 @@ import {
 import type { LanguageServers } from '../languageServer.ts';
 import type { Product } from '../product.ts';
 import type { FailedCheck } from '../truth.ts';
+import { nodesFaults, sessionFaults, toolFaults } from './detailViews.ts';
 
 type Findings = Partial<Pick<IncidentsAnswer, 'incidents' | 'problems'>>;
 
-/** The sets whose cases also hold the terminal, Correlate and the report to the list. A report is costly. */
+/** The sets whose cases also hold the report and the assistants' tools to the list. Those are costly. */
 export const SETS_WITH_ALL_VIEWS = [
   'clients',
   'commands',
@@ -28,7 +29,7 @@ export const SETS_WITH_ALL_VIEWS = [
   'state',
 ];
 
-/** Checks that the timeline has the findings of the list, and with `isThorough` that the other views do. */
+/** Checks that the views have the findings of the list, and with `isThorough` that the costly ones do too. */
 export async function judgeViews(
   product: Product,
   editors: LanguageServers,
@@ -42,14 +43,14 @@ export async function judgeViews(
       command: 'logLens.incidents',
       arguments: [{}],
     });
-    const faults = [...rankingFaults(list), ...(await timelineFaults(server, list))];
-    if (!isThorough) return faults;
     return [
-      ...faults,
+      ...rankingFaults(list),
+      ...(await timelineFaults(server, list)),
+      ...(await nodesFaults(server, list)),
       // The editor has neither the options nor the pipe of a case.
       ...(product.readsWholeFolder ? differences('the terminal', printed, list) : []),
       ...correlateFaults(product, printed),
-      ...(await reportFaults(server, list)),
+      ...(isThorough ? [...(await reportFaults(server, list)), ...(await toolFaults(server, list))] : []),
     ];
   };
   const reasons = await editors.use(product.folder, compare).catch((error: unknown) => [String(error)]);
@@ -139,7 +140,7 @@ async function timelineFaults(
       incidents: findings.filter((finding) => finding.findingType === 'incident'),
       problems: findings.filter((finding) => finding.findingType === 'problem'),
     };
-    faults.push(...differences('the timeline', timeline, listed));
+    faults.push(...differences('the timeline', timeline, listed), ...(await sessionFaults(server, timeline)));
     for (const { from, to, title } of findings)
       if (from < timeline.from || to > timeline.to) faults.push(`the axis does not cover "${title}"`);
     if (timeline.from >= timeline.to) faults.push('the axis has no length');
