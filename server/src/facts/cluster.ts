@@ -67,6 +67,8 @@ export interface Server {
   readonly pauses: readonly TroubleMessage[];
   /** How long it waits for a silent server: tickTime × syncLimit, in ms. */
   readonly timeoutMs: number;
+  /** How long it waits for a server that is joining: tickTime × initLimit, in ms. */
+  readonly joinTimeoutMs?: number | undefined;
   /** The timeout of each process, if the setting was changed. `timeoutMs` is then the longest. */
   readonly timeouts?: readonly { readonly from: Instant; readonly ms: number }[];
   /** True if no log or configuration states the timeout, so that `timeoutMs` is only the usual one. */
@@ -76,6 +78,8 @@ export interface Server {
    * that its leader dropped for good, this is before its last record.
    */
   readonly quietUntil?: number;
+  /** The time of its last record, if its log shows roles. */
+  readonly lastRecordAt?: number | undefined;
   /** Set if its clock stepped after this time. Its own `periods` and `troubles` end there. */
   readonly clockSteppedAt?: number;
   /** The interval between pings, in ms. */

@@ -97,7 +97,7 @@ export async function readCluster(
           ? { ...trouble, tookEffect: expiryOutcome(member, trouble.at, ensemble).tookEffect }
           : trouble,
       );
-    const { tickTime, syncLimit } = timingsOf(member, ensemble);
+    const { tickTime, initLimit, syncLimit } = timingsOf(member, ensemble);
     const tick = tickTime?.value ?? DEFAULTS.tickTime;
     const mayBeStandalone =
       (realMembers.length === 1 || periods.some(({ role }) => role === 'standalone')) &&
@@ -113,6 +113,7 @@ export async function readCluster(
       container,
       containerEnds: container && (await dateEnds(container, serverLogs, lastStart?.from)),
       periods,
+      lastRecordAt: periods.at(-1)?.to,
       logs: serverLogs,
       // The gaps in a remainder are no silences.
       completeLogs: serverLogs
@@ -129,6 +130,7 @@ export async function readCluster(
       troubles,
       pauses: troubles.filter(({ category }) => category === 'paused'),
       timeoutMs: tick * (syncLimit?.value ?? DEFAULTS.syncLimit),
+      joinTimeoutMs: initLimit && tick * initLimit.value,
       pingMs: tick / 2,
       isTimeoutAssumed: !tickTime || !syncLimit,
       omissions,

@@ -109,10 +109,21 @@ function withOutageRoles(
   };
   return lines.map((line) => {
     const { role: _role, ...rest } = line;
+    if (line.role === 'end' && line.instant < incident.to - MAX_RETURN_LEAD_MS)
+      return asAttempt(rest, primary);
     const role = roleOf(line);
     return role ? { ...rest, role } : rest;
   });
 }
+
+/** A line that came longer before a server served again shows only its attempt, in ms. */
+const MAX_RETURN_LEAD_MS = 2 * CLOCK_TOLERANCE_MS;
+
+/** The title of a server's own line already says how much later it joined. */
+const asAttempt = (line: IncidentLine, { server }: DiagnosedOutage): IncidentLine =>
+  server.logs.some(({ log }) => log.uri === line.uri)
+    ? line
+    : { ...line, title: t('{0} tried to join', serverName(server)) };
 
 /** Whether the logs show that all servers of an incident were back at about this time. */
 const endsAt = (at: number, { outages, to }: DiagnosedIncident): boolean =>
@@ -336,7 +347,10 @@ function roleText(server: Server, period: RolePeriod, { kind }: DiagnosedInciden
   if (role === 'leading') {
     if (!isOwnLine) return t('{0} was the leader', name);
     const hasFailed = servingSince(period) === undefined && periodBegunBy(server, period.to) !== period;
-    return hasFailed ? t('{0} won an election', name) : t('{0} became the leader', name);
+    if (hasFailed) return t('{0} won an election', name);
+    return servingFrom - from > MAX_RETURN_LEAD_MS
+      ? t('{0} won an election, and had a quorum {1} later', name, formatDuration(servingFrom - from))
+      : t('{0} became the leader', name);
   }
   if (startBound === 'earliest') return t('{0} tried to join', name);
   if (startBound === 'latest') return t('{0} had joined by then', name);

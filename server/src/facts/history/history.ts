@@ -23,9 +23,11 @@ import { STATE_TOLERANCE_MS } from './coverage.ts';
 import {
   earliestElection,
   isSilentAt,
+  quietFrom,
   quorumProvenUntil,
   ServerHistory,
   type State,
+  syncedBy,
 } from './serverHistory.ts';
 import { withStalledWrites } from './stalledWrites.ts';
 import { type UnseenEnd, unseenEnds } from './unseenEnds.ts';
@@ -170,8 +172,13 @@ export class History {
       return { ...state, serving: at < period.from ? 'unknown' : 'no' };
     if (!period || absence || !isServing(period) || period.role === 'leading' || period.role === 'standalone')
       return state;
+    if (!isLogged && at < syncedBy(state.server, period)) return { ...state, serving: 'unknown' };
     if (!isLogged && leader && isKeptBy(leader, period, at))
       return { ...state, serving: 'yes', process: 'running' };
+    // Without its leader's log, a quiet learner may as well be frozen.
+    const isUnwatched = (leader?.server.quietUntil ?? -Infinity) <= at;
+    if (serving === 'yes' && isUnwatched && at >= quietFrom(state.server))
+      return { ...state, serving: 'unknown', process: 'unknown' };
     if (serving !== 'yes' || !this.#hasLostLeader(period, states)) return state;
     return { ...state, serving: isLogged ? 'no' : 'unknown' };
   }

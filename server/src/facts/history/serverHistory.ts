@@ -82,9 +82,10 @@ export class ServerHistory {
   /** All times at which its state may change. */
   changes(): number[] {
     const { periods, quietUntil = Infinity } = this.server;
-    const times = [this.#ledSince, this.ranUntil, this.#logged.to, quietUntil];
+    const times = [this.#ledSince, this.ranUntil, this.#logged.to, quietUntil, quietFrom(this.server)];
     for (const { from, servingFrom = from, knownUntil = from } of periods)
       times.push(from, servingFrom, knownUntil);
+    for (const period of periods) times.push(syncedBy(this.server, period));
     for (const period of periodsInRole(this.server, 'leading'))
       times.push(quorumProvenUntil(this.server, period));
     for (const absence of this.#absences) {
@@ -169,12 +170,22 @@ export class ServerHistory {
  * Until when a leader's role proves its quorum. A leader counts a lost follower for one more timeout and checks
  * once per tick, so it may have had no quorum for that long when it steps down.
  */
-export const quorumProvenUntil = (server: Server, term: RolePeriod): number =>
-  term.role === 'leading' &&
-  term.knownUntil === undefined &&
-  periodBegunBy(server, term.to)?.role === 'looking'
-    ? Math.max(term.servingFrom ?? -Infinity, term.to - timeoutAt(server, term.to) - 2 * server.pingMs)
-    : Infinity;
+export function quorumProvenUntil(server: Server, term: RolePeriod): number {
+  const next = term.role === 'leading' ? periodBegunBy(server, term.to) : undefined;
+  if (next?.role !== 'looking') return Infinity;
+  // Without its log, only its next vote shows that it stepped down. Other reports are already dated back.
+  const steppedDown = term.knownUntil === undefined || server.peerReports?.get(next)?.how === 'looking';
+  if (!steppedDown) return Infinity;
+  return Math.max(term.servingFrom ?? -Infinity, term.to - timeoutAt(server, term.to) - 2 * server.pingMs);
+}
+
+/** When a complete log has been silent for so long that its server would have been dropped, if it froze. */
+export const quietFrom = ({ coverage, lastRecordAt = Infinity, timeoutMs }: Server): number =>
+  coverage === 'complete' ? lastRecordAt + timeoutMs : Infinity;
+
+/** When a learner has surely finished a sync whose end no log shows. Otherwise its leader would have dropped it. */
+export const syncedBy = ({ joinTimeoutMs, timeoutMs }: Server, { from, startBound }: RolePeriod): number =>
+  startBound === 'earliest' ? from + (joinTimeoutMs ?? 2 * timeoutMs) : -Infinity;
 
 /** Whether an observer lost its role while its leader went on. It then returns to the same epoch. */
 const wasDropped = ({ outage: { server, lostRole, to, isOpen } }: Absence): boolean =>

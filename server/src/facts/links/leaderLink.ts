@@ -40,7 +40,7 @@ export const leaderLinkOf = cached((outage: ServerOutage, cluster: Cluster): Lea
     'learner-hung-up',
   );
   const disconnect = losses.find(({ category }) => category !== 'learner-hung-up');
-  const leaderTimeout = disconnect && leader && findLeaderTimeout(leader, outage, disconnect.at);
+  const leaderTimeout = disconnect && leader && findLeaderTimeout(leader, outage, disconnect);
   const lost = leaderTimeout ? disconnect : losses[0];
   const leaderError =
     leader &&
@@ -124,20 +124,25 @@ function leaderOf({ lostRole, from, server }: ServerOutage, { servers }: Cluster
   );
 }
 
+/** How long the packets of a closed connection may go on arriving, in ms. */
+const MAX_QUEUED_MS = 60_000;
+
 /**
- * Finds the leader's timeout on a learner that is nearest to `at`. Timeouts from before the learner last
+ * Finds the leader's timeout on a learner that is nearest to the learner's own loss. Timeouts from before the learner last
  * joined are ignored, because they concern an earlier connection.
  */
-const findLeaderTimeout = (
+function findLeaderTimeout(
   leader: Server,
   { server: { myid }, lostRole }: ServerOutage,
-  at: Instant,
-): TroubleMessage | undefined =>
-  troublesBetween(leader, { from: shift(at, -2 * leader.timeoutMs), to: shift(at, 2 * leader.timeoutMs) })
-    .filter(
-      (trouble) =>
-        trouble.category === 'learner-silence' &&
-        trouble.learnerId === myid &&
-        (lostRole.beganBefore ?? trouble.at >= lostRole.from),
-    )
+  { at, category }: TroubleMessage,
+): TroubleMessage | undefined {
+  const nearMs = 2 * leader.timeoutMs;
+  // On a slow link, the leader's last packets keep a learner from timing out.
+  const mayBeLate = category === 'leader-silence' && !lostRole.beganBefore;
+  const earlierMs = mayBeLate ? Math.max(nearMs, MAX_QUEUED_MS) : nearMs;
+  return troublesBetween(leader, { from: shift(at, -earlierMs), to: shift(at, nearMs) })
+    .filter((trouble) => trouble.category === 'learner-silence' && trouble.learnerId === myid)
+    .filter((trouble) => lostRole.beganBefore ?? trouble.at >= lostRole.from)
+    .filter((trouble) => trouble.at >= at - nearMs || trouble.replacedAt === undefined)
     .sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at))[0];
+}

@@ -12,13 +12,15 @@ import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { LogMessage } from './logMessage.ts';
 import type { Message } from './messages.ts';
 
+type Place = Pick<Message, 'server' | 'uri' | 'line'>;
+
 /** Reads the stack trace below a message. Empty if there is none, or if the log cannot be read. */
-export const stackTraceOf = cached((message: Message): Promise<string> =>
+export const stackTraceOf = cached((message: Place): Promise<string> =>
   readLinesBelow(message).catch(() => ''),
 );
 
 /** Whether a learner logged an exception before the end of its sync, so that it had not begun to serve. */
-export const isBeforeServing = async (message: Message): Promise<boolean> =>
+export const isBeforeServing = async (message: Place): Promise<boolean> =>
   /\.(?:registerWithLeader|syncWithLeader)\(/.test(await stackTraceOf(message));
 
 /** The outer class that logged a record, without its package. */
@@ -49,7 +51,7 @@ export const readExceptionOf = async (message: Message): Promise<ExceptionReadin
     loggingClassOf(message),
   );
 
-async function readLinesBelow({ server, uri, line }: Message): Promise<string> {
+async function readLinesBelow({ server, uri, line }: Place): Promise<string> {
   const log = server.logs.find((datedLog) => datedLog.log.uri === uri)?.log;
   if (!log) return '';
   const timeIndex = await log.timeIndex();

@@ -7,6 +7,7 @@ import { type Cluster, type Server, troublesBetween, USUAL_TIMING, WITHOUT_LOGS 
 import { addressLineOf, type Dropout, findDropouts, linesOf } from '../links/dropouts.ts';
 import { isLocalhost, readLinkLines } from '../links/linkLines.ts';
 import { splitOffPortProbes } from '../links/portProbes.ts';
+import { withoutFailedRejoins } from './failedRejoins.ts';
 import type { ServerOutage } from './outages.ts';
 
 /** Dropouts that are at most this far apart happened together, in ms. */
@@ -27,7 +28,8 @@ export async function readDropouts(cluster: Cluster): Promise<{ dropouts: Dropou
   const timeoutMs = cluster.servers[0]?.timeoutMs ?? USUAL_TIMING.timeoutMs;
   const all = findDropouts(lines, timeoutMs, (uri) => cluster.coverage.of(uri) === 'warnings');
   const { dropouts, notes } = splitOffPortProbes(all, cluster);
-  return { dropouts: dropouts.filter((dropout) => !isAbandonedConnection(dropout, cluster)), notes };
+  const lost = dropouts.filter((dropout) => !isAbandonedConnection(dropout, cluster));
+  return { dropouts: await withoutFailedRejoins(lost, cluster), notes };
 }
 
 /** Builds one outage for each learner that lost its connection, however often it did so at that time. */

@@ -24,7 +24,7 @@ import {
 } from './followedLeaders.ts';
 import { differ } from './inferredRoles.ts';
 import { type Peer, type PeerObservation, observationsOf } from './peerObservations.ts';
-import { withoutRefusedJoins } from './refusedJoins.ts';
+import { withoutRefusedJoins, withSlowJoins } from './refusedJoins.ts';
 
 /** The smallest usual ensemble. */
 const MIN_SERVERS = 3;
@@ -65,14 +65,17 @@ export async function inferFromPeers(
     };
   });
   const { timeoutMs, pingMs } = witnesses[0] ?? USUAL_TIMING;
+  const joinTimeoutMs = witnesses[0]?.joinTimeoutMs;
   const servers = [...known, ...(haveAllLogs ? [] : unlistedVoters(known, peers))].map((server) =>
-    server.coverage === 'none' ? { ...server, timeoutMs, pingMs } : server,
+    server.coverage === 'none' ? { ...server, timeoutMs, joinTimeoutMs, pingMs } : server,
   );
   return {
     members: await mapConcurrently(servers, 1, async (server) => {
       if (server.myid === undefined || !hasUnloggedRoles(server, losses, end)) return server;
       const others = peers.filter((peer) => peer.server !== server);
-      const observations = await withoutRefusedJoins(observationsOf(server, others), server);
+      const observations = await withSlowJoins(
+        await withoutRefusedJoins(observationsOf(server, others), server),
+      );
       return combineRoles(server, [...observations, ...ownLastLine(server)], others, end);
     }),
     followedLeaders: new Map(

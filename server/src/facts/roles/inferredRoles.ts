@@ -41,6 +41,7 @@ export function periodsFrom(
     else if (observation.how) inference.addAbsence(observation);
     else inference.addService(observation);
   inference.finish(initial);
+  for (const period of inference.slowJoins) period.startBound ??= 'earliest';
   // A leader logs the join of an observer like that of a follower.
   for (const period of inference.periods)
     if (isObserver && period.role === 'following') period.role = 'observing';
@@ -50,6 +51,8 @@ export function periodsFrom(
 class RoleInference {
   readonly periods: InferredPeriod[] = [];
   readonly peerReports = new Map<RolePeriod, PeerReport>();
+  /** The periods that began with a snapshot, and so perhaps long after their connection. */
+  readonly slowJoins: InferredPeriod[] = [];
   readonly #witnesses: readonly Server[];
   /** False for an observer, or if the logger of votes is turned off. Only a leader then notices a return. */
   readonly #hasVotes: boolean;
@@ -93,6 +96,7 @@ class RoleInference {
     this.#election = vote;
     const period = this.#begin(observation);
     Object.assign(period, { servingFrom: period.from, startBound: bound }, epoch !== undefined && { epoch });
+    if (observation.mayStillSync) this.slowJoins.push(period);
   }
 
   /** Whether a sign that the server leads belongs to its current term. */

@@ -68,7 +68,7 @@ export const countEffectiveExpiries = (cluster: Cluster, span: Interval): number
 
 export interface ExpiredCount {
   readonly count: number;
-  /** True if a leader logged further expiries as it lost its quorum. They may have been committed. */
+  /** True if a leader logged further expiries as it lost its quorum, or its log begins too late to have all. */
   readonly mayBeMore: boolean;
 }
 
@@ -89,9 +89,14 @@ export async function countExpired(
   const committed = all.filter(hasTakenEffect);
   return {
     count: countLines(committed) - (await countRepeats(committed)),
-    mayBeMore: all.some(({ trouble }) => trouble.tookEffect === 'unknown'),
+    mayBeMore:
+      all.some(({ trouble }) => trouble.tookEffect === 'unknown') ||
+      committed.some(({ server }) => spans.some((span) => beginsAsLeaderIn(span, server))),
   };
 }
+
+const beginsAsLeaderIn = ({ from, to }: Interval, { periods: [first] }: Server): boolean =>
+  first?.role === 'leading' && from < first.from && first.from <= to;
 
 /** The lines of one {@link LoggedExpiries} come within this time of the first, in ms. */
 const MERGED_MS = 1_000;
