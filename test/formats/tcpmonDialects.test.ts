@@ -105,13 +105,13 @@ describe('every older tcpmon dialect', () => {
   it('has a name that gives the dates of its tcpmon builds, and says if they wrote malformed lines', () => {
     const names = LETTERS.map((letter) => dialect(letter).name);
     assert.deepEqual(names, [
-      'tcpmon text in the manner of OpenTSDB, 2023-09-11 to 2023-09-13 (dialect A), whole seconds',
+      'tcpmon OpenTSDB-style text, 2023-09-11 to 2023-09-13 (dialect A), whole seconds',
       'tcpmon import file for OpenTSDB, 2023-09-13 to 2023-09-15 (dialect B), whole seconds',
       'tcpmon line protocol, 2023-09-15 to 2023-10-09 (dialect C), whole seconds',
-      'tcpmon line protocol of 2023-10-09 to 2023-10-11, a build that broke its lines (dialect D), whole seconds',
-      'tcpmon line protocol of 2023-10-11 16:30, a build that broke its timer lines (dialect D2), whole seconds',
-      'tcpmon line protocol of 2023-10-11 afternoon, tags in quotes (dialect E), whole seconds',
-      'line protocol of InfluxDB from tcpmon since 2023-10-19 (dialect L), seconds written as nanoseconds',
+      'tcpmon line protocol, 2023-10-09 to 2023-10-11, with multi-line tags (dialect D), whole seconds',
+      'tcpmon line protocol, 2023-10-11 16:30, with malformed timer lines (dialect D2), whole seconds',
+      'tcpmon line protocol, 2023-10-11 17:24, with quoted tags (dialect E), whole seconds',
+      'InfluxDB line protocol from tcpmon since 2023-10-19 (dialect L), seconds written as nanoseconds',
     ]);
   });
 

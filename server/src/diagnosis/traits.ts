@@ -145,7 +145,3 @@ export const harmsClients = (cause: Cause): boolean => traitsOf(cause).harmsClie
 
 /** Whether a cause lies with some clients, and leaves the servers and the other clients working. */
 export const isOfClients = ({ kind }: Cause): boolean => kind === 'clients';
-
-/** Whether the label of a cause already names the client. */
-export const namesClient = ({ id }: { readonly id: string }): boolean =>
-  /^(?:client-|newer-zxid\/|auth\/session)/.test(id);

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { translated } from '../log/template.ts';
 
-/** The English display names of all dialects, which are also their translation keys. */
+/** The English names of all dialects, which are also their translation keys. */
 export const LAYOUTS = [
   'log4j 2 layout, [myid:]',
   'log4j 2 layout, no [myid:]',
@@ -40,44 +40,10 @@ export const LAYOUTS = [
 ] as const;
 
 /**
- * Name prefixes that are reworded for display. The names themselves must not change: they are released values
- * in the JSON output, and keys of cached indexes.
- */
-const DISPLAY_PREFIXES: readonly (readonly [released: string, shown: string])[] = [
-  ['JDK 8 and before, dates with their offset', 'JDK 8 or earlier, timestamps with UTC offset'],
-  ['JDK 8 and before, dates without a zone', 'JDK 8 or earlier, timestamps without a time zone'],
-  ['JDK 8 and before, uptime only', 'JDK 8 or earlier, uptime only'],
-  ['JDK 8 and before, no stamps', 'JDK 8 or earlier, no timestamps'],
-  ['tcpmon text in the manner of OpenTSDB', 'tcpmon OpenTSDB-style text'],
-  [
-    'tcpmon line protocol of 2023-10-09 to 2023-10-11, a build that broke its lines',
-    'tcpmon line protocol, 2023-10-09 to 2023-10-11, with multi-line tags',
-  ],
-  [
-    'tcpmon line protocol of 2023-10-11 16:30, a build that broke its timer lines',
-    'tcpmon line protocol, 2023-10-11 16:30, with malformed timer lines',
-  ],
-  [
-    'tcpmon line protocol of 2023-10-11 afternoon, tags in quotes',
-    'tcpmon line protocol, 2023-10-11 17:24, with quoted tags',
-  ],
-  ['line protocol of InfluxDB from tcpmon', 'InfluxDB line protocol from tcpmon'],
-  ['one line a packet', 'one line per packet'],
-  ['lines with dates', 'timestamped lines'],
-  ['layout of ', 'custom layout with '],
-];
-
-function displayName(name: string): string {
-  const [released = '', shown = ''] = DISPLAY_PREFIXES.find(([prefix]) => name.startsWith(prefix)) ?? [];
-  return shown + name.slice(released.length);
-}
-
-/**
- * Describes a log's layout in the user's language. `dialectName` is never translated, and may end with the
+ * Describes a log's layout in the user's language. `name` is never translated, and may end with the
  * timestamp precision or with the log's source in a shared file.
  */
-export function layoutText(dialectName: string): string {
-  const name = displayName(dialectName);
+export function layoutText(name: string): string {
   const translation = translated(name, LAYOUTS);
   if (translation !== undefined) return translation;
   const [, layout = '', suffix = ''] = /^(.+), (.+?)$/.exec(name) ?? [];

@@ -126,7 +126,7 @@ export function asSharedFile(head: FileHead, whole: Recognised | undefined): Rec
   const dialect =
     collector === syslogCollector && whole
       ? whole.dialect
-      : { ...combinedDialect(dialects), name: 'lines with dates' };
+      : { ...combinedDialect(dialects), name: 'timestamped lines' };
   return { ...first, dialect, parts, collector };
 }
 

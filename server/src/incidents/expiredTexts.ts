@@ -6,7 +6,7 @@ import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import { titleFrom } from '../protocol/title.ts';
 import type { ExpiredSessions } from './expiredSessions.ts';
-import { effectFields, type IncidentTexts } from './incidentTexts.ts';
+import { effectOf, type IncidentTexts } from './incidentTexts.ts';
 import { withHeadline } from './statements.ts';
 import { titleWithServers } from './titles.ts';
 
@@ -24,7 +24,7 @@ export function expiredTexts(burst: ExpiredSessions): IncidentTexts {
       ...(cause.servers.length > 0
         ? titleWithServers(cause.label, cause.servers)
         : titleFrom(cause.label, undefined)),
-      ...effectFields(expired, span),
+      effect: effectOf(expired, span),
     };
   }
   const observed = [
@@ -35,7 +35,7 @@ export function expiredTexts(burst: ExpiredSessions): IncidentTexts {
   return {
     statements: withHeadline([...observed, cause.detail], observed.length),
     ...titleFrom(t('Expired sessions'), undefined, expired),
-    ...effectFields(span),
+    effect: span,
   };
 }
 
@@ -49,7 +49,7 @@ function pauseTexts({ count, cause }: ExpiredSessions, { server, from }: ServerP
       cause.guess && cause.detail,
     ]),
     ...titleWithServers(cause.label, [server], longestPause([cause], true)),
-    ...effectFields(t('{0} sessions expired', count), t('no server dropped out')),
+    effect: effectOf(t('{0} sessions expired', count), t('no server dropped out')),
   };
 }
 

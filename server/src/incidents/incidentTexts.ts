@@ -48,7 +48,6 @@ export type IncidentTexts = Pick<
   | 'statements'
   | keyof Title
   | 'effect'
-  | 'shortEffect'
   | 'plainDropout'
   | 'duration'
   | 'quorumKept'
@@ -106,7 +105,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
     ...(cause === primary.cause && isPlainDropout(incident) && { plainDropout: true }),
     ...(recovery.duration && { duration: recovery.duration }),
     ...(parts.some(({ writes }) => writes === 'yes') && { quorumKept: true }),
-    ...effectFields(
+    effect: effectOf(
       !isOnlyPause && quorum?.short,
       recovery.short,
       affected > 1 && t('{0} of {1} servers affected', affected, cluster.size),
@@ -265,15 +264,12 @@ function restartSeriesTexts(
       ...failures,
     ],
     ...titleWithServers(label, fault?.servers ?? servers),
-    ...effectFields(quorum?.short, recovery?.short ?? t('took {0}', duration)),
+    effect: effectOf(quorum?.short, recovery?.short ?? t('took {0}', duration)),
     ...(incident.laterFailure && { ledToFailure: true }),
   };
 }
 
-export function effectFields(...all: Sentences): Pick<Incident, 'effect' | 'shortEffect'> {
-  const parts = presentSentences(all);
-  return { effect: parts.join(' · '), shortEffect: parts.slice(0, 2).join(t(', ')) };
-}
+export const effectOf = (...parts: Sentences): string => presentSentences(parts).join(' · ');
 
 /** Returns the outages of other servers that had the same kind of fault as the primary outage. */
 const similarOutagesOf = ({ kind, primary, outages }: DiagnosedIncident): DiagnosedOutage[] =>

@@ -277,8 +277,6 @@ export interface IncidentFields extends WithTraffic, Title, Description, WithVer
   ledToFailure?: true;
   /** The impact, for the same row: `quorum kept · rejoined after 15.8 s`. */
   effect: string;
-  /** The first two parts of `effect`, as one phrase. */
-  shortEffect?: string;
   /** For a lost connection or a freeze: sentences about the causes that the logs rule out. */
   ruledOut?: string[];
   /** A few lines that prove it, in time order. */

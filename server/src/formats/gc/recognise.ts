@@ -136,7 +136,7 @@ function legacyDialectFor(lines: readonly string[]): Dialect {
   const timeBase = legacyTimeBase(lines, dateCount, uptimeCount, offset);
   const writtenOffset = isOffset(offset) ? formatOffset(offset) : undefined;
   return legacyDialect({
-    name: `JDK 8 and before, ${TIME_BASE_NAMES[timeBase]}${writtenOffset === undefined ? '' : ` ${writtenOffset}`}`,
+    name: `JDK 8 or earlier, ${TIME_BASE_NAMES[timeBase]}${writtenOffset === undefined ? '' : ` ${writtenOffset}`}`,
     timeBase,
     ...(writtenOffset !== undefined && { writtenOffset }),
     startedAt,
@@ -144,10 +144,10 @@ function legacyDialectFor(lines: readonly string[]): Dialect {
 }
 
 const TIME_BASE_NAMES: Record<LegacyTimeBase, string> = {
-  utc: 'dates with their offset',
-  local: 'dates without a zone',
+  utc: 'timestamps with UTC offset',
+  local: 'timestamps without a time zone',
   uptime: 'uptime only',
-  none: 'no stamps',
+  none: 'no timestamps',
 };
 
 /** Chooses the timestamp type. Before the first event, only the flags in the banner show it. */

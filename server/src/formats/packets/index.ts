@@ -8,7 +8,7 @@ import { recordsOf, segmentOn } from './records.ts';
 import { idsOf, tokensOf } from './tokens.ts';
 
 const dialect: Dialect = {
-  name: 'one line a packet',
+  name: 'one line per packet',
   timeBase: 'utc',
   resolution: 1,
   headerFinder: () => headerFinder,

@@ -21,7 +21,7 @@ const LAST_TAGS = ['ProcessName', 'TimerName'];
  */
 export const syntaxA: ExportSyntax = {
   id: 'A',
-  name: 'tcpmon text in the manner of OpenTSDB, 2023-09-11 to 2023-09-13',
+  name: 'tcpmon OpenTSDB-style text, 2023-09-11 to 2023-09-13',
 
   parser() {
     const readTags = cachingTags(tagsOf);

@@ -51,7 +51,7 @@ export const isBareValue = (text: string): boolean =>
  */
 export const syntaxD: ExportSyntax = {
   id: 'D',
-  name: 'tcpmon line protocol of 2023-10-09 to 2023-10-11, a build that broke its lines',
+  name: 'tcpmon line protocol, 2023-10-09 to 2023-10-11, with multi-line tags',
   parser: parserD,
   stampAt: (bytes, start, lineEnd, precision) => {
     const stamp = findEndStamp(bytes, start, lineEnd, precision);

@@ -13,7 +13,7 @@ const PROCESS_START = ',Process="';
  */
 export const syntaxD2: ExportSyntax = {
   id: 'D2',
-  name: 'tcpmon line protocol of 2023-10-11 16:30, a build that broke its timer lines',
+  name: 'tcpmon line protocol, 2023-10-11 16:30, with malformed timer lines',
   parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf),
   stampAt: lineProtocolStampFinder(LINE_PREFIXES),
   isPartOfSample: isBrokenTimer,

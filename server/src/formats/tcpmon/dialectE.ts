@@ -14,7 +14,7 @@ const LINE_PREFIXES: LinePrefixes = [
  */
 export const syntaxE: ExportSyntax = {
   id: 'E',
-  name: 'tcpmon line protocol of 2023-10-11 afternoon, tags in quotes',
+  name: 'tcpmon line protocol, 2023-10-11 17:24, with quoted tags',
   parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf),
   stampAt: lineProtocolStampFinder(LINE_PREFIXES),
 };

@@ -24,7 +24,7 @@ const REQUIRED_TAGS: Readonly<Record<Measurement, readonly string[]>> = {
  */
 export const syntaxL: ExportSyntax = {
   id: 'L',
-  name: 'line protocol of InfluxDB from tcpmon since 2023-10-19',
+  name: 'InfluxDB line protocol from tcpmon since 2023-10-19',
   parser: () => lineProtocolParser(LINE_PREFIXES, tagsOf, toDialectFValue),
   stampAt: lineProtocolStampFinder(LINE_PREFIXES),
   // Accepts integers with a suffix, plain numbers, booleans and quoted strings.

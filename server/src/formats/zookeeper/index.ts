@@ -120,7 +120,7 @@ function recogniseNormalised(
     format: zookeeper,
     confidence,
     reason: t('most lines were logged by ZooKeeper server classes: {0}', lines.description),
-    dialect: normalisedDialect(serverDialect(name), `layout of ${lines.description}`, lines),
+    dialect: normalisedDialect(serverDialect(name), `custom layout with ${lines.description}`, lines),
   };
 }
 
