@@ -4,7 +4,7 @@ import { deflateSync } from 'node:zlib';
 import { transactionHeaderFinder } from '../../../server/src/formats/transactions/headerFinders.ts';
 import { buildTimeIndex } from '../../../server/src/reading/indexing/timeIndex.ts';
 import { bytesSource } from '../../../server/src/reading/source/byteSource.ts';
-import { adler32, fastAdler32For } from '../../../server/src/decoders/transactions/adler32.ts';
+import { adler32 } from '../../../server/src/decoders/transactions/adler32.ts';
 import { snapshotText } from '../../../server/src/decoders/transactions/snapshotText.ts';
 import { indexTransactions } from '../../../server/src/decoders/transactions/transactionIndex.ts';
 import {
@@ -137,6 +137,12 @@ describe('the checksum of a transaction', () => {
       assert.equal(adler32(bytes, 1, bytes.length), compressed.readUInt32BE(compressed.length - 4));
     }
   });
+
+  it('is the same if it is computed in two parts', () => {
+    const bytes = Buffer.alloc(9_000, 0xff);
+    for (const cut of [0, 1, 3_801, 9_000])
+      assert.equal(adler32(bytes, cut, 9_000, adler32(bytes, 0, cut)), adler32(bytes, 0, 9_000));
+  });
 });
 
 describe('the text of a snapshot', () => {
@@ -157,14 +163,4 @@ describe('the text of a snapshot', () => {
     const { text, damage } = await textOf(snapshotText(bytesSource(bytes.subarray(0, 40)), 'copy'));
     assert.equal(text, ['snapshot, 2 sessions', lines[0], damage, ''].join('\n'));
   });
-});
-
-it('the fast checksum equals the plain one for any length', () => {
-  for (const bytes of [
-    new Uint8Array(5_000).fill(255),
-    Uint8Array.from({ length: 5_000 }, (_, at) => at * at + 7),
-  ]) {
-    const fast = fastAdler32For(bytes);
-    for (let to = 3; to <= bytes.length; to++) assert.equal(fast(bytes, 3, to), adler32(bytes, 3, to));
-  }
 });

@@ -28,7 +28,7 @@ export type TransactionEntry =
   | { readonly kind: 'damaged' };
 
 /** Parses the entry that starts at `at`. */
-export function entryAt(bytes: Buffer, at: number, checksum = adler32): TransactionEntry {
+export function entryAt(bytes: Buffer, at: number): TransactionEntry {
   const from = at + ENTRY_HEADER_BYTES;
   if (from > bytes.length) return { kind: 'incomplete', bytes: ENTRY_HEADER_BYTES };
   const length = int32At(bytes, at + 8);
@@ -42,6 +42,6 @@ export function entryAt(bytes: Buffer, at: number, checksum = adler32): Transact
     kind: 'complete',
     from,
     to,
-    hasValidChecksum: checksum(bytes, from, to) === int32At(bytes, at + 4) >>> 0,
+    hasValidChecksum: adler32(bytes, from, to) === int32At(bytes, at + 4) >>> 0,
   };
 }

@@ -4,7 +4,7 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { archiveFormatOf, MAGIC_BYTES } from '../unpack/archiveFormat.ts';
 import { BUNDLE_LIMITS, Damaged } from '../unpack/limits.ts';
 import { isCompressionFormat, unpackStream } from '../unpack/unpackers.ts';
-import { extendAdler32 } from './adler32.ts';
+import { adler32 } from './adler32.ts';
 import { viewOf } from './znode.ts';
 
 /** The read size, large enough for another thread to read it. */
@@ -44,7 +44,7 @@ export class SnapshotStream {
 
   /** The checksum of all bytes before `at`. */
   get checksum(): number {
-    return extendAdler32(this.#checksum, this.bytes.subarray(0, this.at));
+    return adler32(this.bytes, 0, this.at, this.#checksum);
   }
 
   /** Reads until `count` bytes are unread. False if the file ends before that. */

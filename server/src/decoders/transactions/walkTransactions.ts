@@ -1,7 +1,6 @@
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { BufferedReader } from '../unpack/bufferedReader.ts';
-import { fastAdler32For } from './adler32.ts';
 import { TransactionDamageNotes } from './damageNotes.ts';
 import { type CompleteEntry, entryAt } from './entry.ts';
 import { findNextTransaction } from './findNextTransaction.ts';
@@ -39,10 +38,9 @@ export async function walkTransactions(
   for (;;) {
     const buffer = bufferOf(reader.buffered);
     const from = reader.position;
-    const checksum = fastAdler32For(buffer);
     let at = 0;
-    let entry = entryAt(buffer, at, checksum);
-    for (; entry.kind === 'complete'; entry = entryAt(buffer, at, checksum)) {
+    let entry = entryAt(buffer, at);
+    for (; entry.kind === 'complete'; entry = entryAt(buffer, at)) {
       visitor.add(buffer, at, from + at, entry);
       if (!entry.hasValidChecksum) damageNotes.addWrongChecksum();
       at = entry.to + 1;
