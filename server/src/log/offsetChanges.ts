@@ -1,4 +1,5 @@
 import { DAY_MS, MINUTE_MS } from '../protocol/units.ts';
+import { bisect } from './bisect.ts';
 import type { Span } from './instant.ts';
 import { changesInName, type OffsetChange, offsetMinutes } from './zone.ts';
 
@@ -24,14 +25,12 @@ export function offsetChanges(zone: string, { from, to }: Span): OffsetChange[] 
 
 /** Finds the instant at which an offset ends, to the minute. */
 function changeInWeek(zone: string, from: number, offset: number): number {
-  let before = Math.floor(from / MINUTE_MS);
-  let after = Math.ceil((from + WEEK_MS) / MINUTE_MS);
-  while (after - before > 1) {
-    const middle = Math.floor((before + after) / 2);
-    if (offsetMinutes(zone, middle * MINUTE_MS) === offset) before = middle;
-    else after = middle;
-  }
-  return after * MINUTE_MS;
+  const first = Math.floor(from / MINUTE_MS) + 1;
+  const count = Math.ceil((from + WEEK_MS) / MINUTE_MS) - first;
+  return (
+    (first + bisect(count, (minutes) => offsetMinutes(zone, (first + minutes) * MINUTE_MS) !== offset)) *
+    MINUTE_MS
+  );
 }
 
 /** A time zone with daylight saving time: its winter offset in hours, and the earliest dates of its two changes. */

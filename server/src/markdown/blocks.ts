@@ -1,4 +1,5 @@
 import type { BlockParser, MarkdownParser } from '@lezer/markdown';
+import { lastIndexAtMost } from '../log/bisect.ts';
 
 /** A heading, paragraph or code block, at any depth of lists and quotes. A table is a paragraph. */
 export interface MarkdownBlock {
@@ -131,13 +132,7 @@ class Lines {
   }
 
   positionOf(offset: number): { line: number; column: number } {
-    let line = 0;
-    let end = this.#starts.length;
-    while (end - line > 1) {
-      const middle = (line + end) >> 1;
-      if ((this.#starts[middle] ?? 0) <= offset) line = middle;
-      else end = middle;
-    }
+    const line = lastIndexAtMost(this.#starts, this.#starts.length, offset);
     return { line, column: offset - (this.#starts[line] ?? 0) };
   }
 

@@ -1,4 +1,4 @@
-import { countBelow } from '../log/bisect.ts';
+import { countBelow, firstIndexWhere } from '../log/bisect.ts';
 import { Yielder, yieldToOthers } from '../reading/yielder.ts';
 
 /** Stores session ids in ascending order, and finds them by their Java hash. */
@@ -198,12 +198,6 @@ export function lowerBound(ids: BigUint64Array, id: bigint): number {
  * be inserted.
  */
 export function binarySearch(ids: BigUint64Array, id: bigint): number {
-  let low = 0;
-  let high = ids.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((ids[middle] ?? 0n) < id) low = middle + 1;
-    else high = middle;
-  }
-  return ids[low] === id ? low : -1 - low;
+  const index = firstIndexWhere(ids, (other) => other >= id);
+  return ids[index] === id ? index : -1 - index;
 }

@@ -1,3 +1,4 @@
+import { lastIndexAtMost } from '../../log/bisect.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { entryAt } from './entry.ts';
 import { TransactionPrinter } from './printTransaction.ts';
@@ -67,9 +68,9 @@ export class TransactionText implements ByteSource {
   }
 
   async read(into: Uint8Array, position: number): Promise<number> {
-    const { offsets } = this.#blocks.index.timeIndex;
+    const { count, offsets } = this.#blocks.index.timeIndex;
     const end = Math.min(position + into.length, this.size);
-    let block = blockAt(offsets, position);
+    let block = lastIndexAtMost(offsets, count, position);
     for (let at = position; at < end; block++) {
       const text = await this.#blocks.print(this.#raw, block);
       const start = at - (offsets[block] ?? 0);
@@ -79,16 +80,4 @@ export class TransactionText implements ByteSource {
     }
     return Math.max(0, end - position);
   }
-}
-
-/** Returns the last block that begins at or before a byte. */
-function blockAt(offsets: Float64Array, byte: number): number {
-  let low = 0;
-  let high = offsets.length - 2;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if ((offsets[middle] ?? Infinity) <= byte) low = middle;
-    else high = middle - 1;
-  }
-  return low;
 }

@@ -1,3 +1,5 @@
+import { countBelow } from '../../log/bisect.ts';
+
 // eslint-disable-next-line no-control-regex -- colour codes begin with ESC
 const COLOUR = /\u001b\[[\d;]*m/g;
 
@@ -21,18 +23,6 @@ export function stripColours(line: string): UncolouredLine {
     width += code[0].length;
     widths.push(width);
   }
-  const columnOf = (index: number): number => index + (widths[countNotAbove(positions, index) - 1] ?? 0);
+  const columnOf = (index: number): number => index + (widths[countBelow(positions, index + 1) - 1] ?? 0);
   return { text: line.replace(COLOUR, ''), columnOf };
-}
-
-/** Counts the numbers that are not above `value`, in an ascending list. */
-function countNotAbove(numbers: readonly number[], value: number): number {
-  let low = 0;
-  let high = numbers.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((numbers[middle] ?? 0) <= value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,3 +1,5 @@
+import { lastIndexAtMost } from '../../../log/bisect.ts';
+
 /** The lines of one record joined into one text, with the offsets that map back to lines and columns. */
 export interface JoinedLines {
   readonly text: string;
@@ -47,13 +49,5 @@ function isWrapped(lines: readonly string[], endsInBracket: readonly boolean[], 
 }
 
 /** Returns the line that contains `offset` of the joined text. */
-export function lineAt({ lineStarts }: JoinedLines, offset: number): number {
-  let line = 0;
-  let high = lineStarts.length;
-  while (line + 1 < high) {
-    const middle = (line + high) >> 1;
-    if ((lineStarts[middle] ?? 0) > offset) high = middle;
-    else line = middle;
-  }
-  return line;
-}
+export const lineAt = ({ lineStarts }: JoinedLines, offset: number): number =>
+  lastIndexAtMost(lineStarts, lineStarts.length, offset);
