@@ -1,4 +1,5 @@
-/** A small seeded random generator, so that every run writes the same bytes. */
+// Seeded random values, so that every run writes the same bytes.
+import { seeded } from '../../scripts/random.mjs';
 
 /** Hashes a name to 32 bits (FNV-1a), so that each named stream has its own seed. */
 function seedOf(name) {
@@ -16,16 +17,7 @@ function seedOf(name) {
  * @param {string} name what the stream is for
  */
 export function randomStream(name) {
-  let state = seedOf(name);
-
-  /** Mulberry32: the next number in [0, 1). */
-  function next() {
-    state = (state + 0x6d2b79f5) >>> 0;
-    let mixed = Math.imul(state ^ (state >>> 15), 1 | state);
-    mixed = (mixed + Math.imul(mixed ^ (mixed >>> 7), 61 | mixed)) ^ mixed;
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 4294967296;
-  }
-
+  const next = seeded(seedOf(name));
   const between = (low, high) => low + (high - low) * next();
   const integer = (low, high) => Math.floor(between(low, high + 1));
 

@@ -8,6 +8,7 @@ import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { diagnose, ensemble, serverLog } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
+import { randomInt, seeded } from '../log/random.ts';
 
 const logged = (level: string, message: string): string =>
   `2026-03-02 10:01:00,100 ${level} [main] shop.Registry - ${message}`;
@@ -71,8 +72,8 @@ describe('the last pass over a short input', () => {
       'Using config: /conf/zoo.cfg',
       'done',
     ];
-    let seed = Number(process.env['PASTE_SEED'] ?? 1);
-    const below = (limit: number): number => (seed = (seed * 48_271) % 2_147_483_647) % limit;
+    const random = seeded(Number(process.env['PASTE_SEED'] ?? 1));
+    const below = (limit: number): number => randomInt(random, 0, limit - 1);
     const some = (): string[] => Array.from({ length: below(6) }, () => routine[below(routine.length)] ?? '');
     const lost: string[] = [];
     for (const [text] of FINDINGS) {

@@ -6,6 +6,7 @@ import { tcpmon } from '../../server/src/formats/tcpmon/index.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import { eachRecord } from '../../server/src/reading/records/eachRecord.ts';
 import { dialectOf, sectionOf } from '../support/section.ts';
+import { randomInt, seeded } from '../log/random.ts';
 
 setFlagsFromString('--expose-gc');
 const collectGarbage = runInNewContext('gc') as () => void;
@@ -78,11 +79,8 @@ const stepsIn = (records: readonly LogRecord[]): Step[] =>
 
 /** A deterministic random number generator. */
 function seededRandom(seed: number): (limit: number) => number {
-  let state = seed;
-  return (limit) => {
-    state = (state * 1103515245 + 12345) % 2147483648;
-    return Math.floor((state / 2147483648) * limit);
-  };
+  const random = seeded(seed);
+  return (limit) => randomInt(random, 0, limit - 1);
 }
 
 /** Reorders blocks as concurrent `workers` write them: one is late while the others continue. */

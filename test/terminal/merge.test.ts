@@ -5,6 +5,7 @@ import { tcpmonLine, zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { NEEDS_SHELL } from '../support/platform.ts';
 import { runCli, shell } from '../support/terminal.ts';
+import { randomInt, seeded } from '../log/random.ts';
 
 const folder = new LogFolder({
   'node8/zookeeper.log':
@@ -127,20 +128,20 @@ describe('log-lens merge', { concurrency: 2 }, () => {
   });
 
   it('matches a sort of all records, across many blocks with timestamps out of order', async () => {
-    let [text, state] = ['', 7];
+    const random = seeded(7);
+    let text = '';
     const start = Date.UTC(2023, 9, 24);
     for (let index = 0; index < 6_000; index++) {
-      state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
-      const backwardMs = state % 50 === 0 ? 400_000 : state % 300;
+      const backwardMs = random() < 0.02 ? 400_000 : randomInt(random, 0, 299);
       const time = new Date(start + index * 100 - backwardMs).toISOString();
       const day = time.slice(0, 10);
       text += zookeeperLine(
         time.slice(11, 23).replace('.', ','),
-        `record ${index} ${'x'.repeat(state % 90)}`,
+        `record ${index} ${'x'.repeat(randomInt(random, 0, 89))}`,
         'INFO',
         day,
       );
-      if (state % 40 === 0) text += `\tat a.B.c(B.java:${index})\n`;
+      if (random() < 1 / 40) text += `\tat a.B.c(B.java:${index})\n`;
     }
     const many = new LogFolder({ 'zookeeper.log': text });
     const read = await runCli(['records', many.at('zookeeper.log'), '--zone', 'UTC']);

@@ -10,18 +10,10 @@ import {
 } from '../../../client/src/webview/span.ts';
 import { TimeFormatter } from '../../../client/src/webview/times.ts';
 import { packTimes, unpackTimes } from '../../../server/src/protocol/packedTimes.ts';
-
-/** Yields deterministic pseudo-random numbers. */
-function* numbers(seed: number): Generator<number> {
-  for (let state = seed; ;) {
-    state = (state * 48_271) % 2_147_483_647;
-    yield state / 2_147_483_647;
-  }
-}
+import { seeded } from '../../log/random.ts';
 
 describe('event times on the canvas', () => {
-  const random = numbers(7);
-  const next = (): number => random.next().value as number;
+  const next = seeded(7);
 
   it('are counted per pixel with the same result as a naive count, at every zoom', () => {
     const times = Float64Array.from({ length: 5_000 }, () => Math.floor(next() * 60_000)).sort();
