@@ -25,8 +25,8 @@ const entryPoints = {
   indexer: 'server/src/passes/worker.ts',
 };
 const dist = values.out;
-/** The WebAssembly of libzstd, which its package loads from beside its own code. */
-const zstdFile = 'zstd.wasm';
+/** compress-utils loads the WebAssembly of each format from beside its own code. */
+const compressions = ['bz2', 'lz4', 'snappy', 'xz', 'zstd'];
 /** The script that `collect` runs on hosts. It ships as a plain file, so that it can be reviewed. */
 const collectScript = 'collect.sh';
 const minify = (values.minify || values.release) ?? false;
@@ -50,7 +50,7 @@ const writeCommonJs = {
         ...written.flat(),
         ...Object.keys(packedSamples),
         ...pageFiles,
-        zstdFile,
+        ...compressions.map((name) => `${name}.wasm`),
         collectScript,
       ]);
       if (!values.extension) await chmod(join(dist, 'cli.js'), 0o755);
@@ -136,10 +136,11 @@ const build = await context({
 await mkdir(dist, { recursive: true });
 for (const [name, folder] of Object.entries(packedSamples))
   await writeFile(join(dist, name), await packSample(folder));
-await copyFile(
-  new URL(zstdFile, import.meta.resolve('compress-utils/zstd/decompress')),
-  join(dist, zstdFile),
-);
+for (const name of compressions)
+  await copyFile(
+    new URL(`${name}.wasm`, import.meta.resolve(`compress-utils/${name}/decompress`)),
+    join(dist, `${name}.wasm`),
+  );
 await copyFile(join('server/src/collect', collectScript), join(dist, collectScript));
 if (values.watch) {
   await Promise.all([build.watch(), page.watch()]);

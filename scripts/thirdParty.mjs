@@ -16,14 +16,6 @@ const WITHOUT_LICENCE_FILE = {
     'BSD-3-Clause': ['Copyright 2008 Google Inc. All rights reserved.'],
   },
   '@vscode/l10n': { MIT: ['Copyright (c) Microsoft Corporation.'] },
-  'xz-decompress': {
-    MIT: [
-      'Copyright (c) Tim Perry',
-      'Based on xzwasm, copyright (c) Steve Sanderson',
-      'Contains walloc, copyright (c) 2020 Igalia, S.L.',
-      'Contains xz-embedded by Lasse Collin and Igor Pavlov, which is in the public domain',
-    ],
-  },
 };
 
 /**

@@ -1,6 +1,6 @@
-import { checksums } from '../../server/src/decoders/unpack/checksums.ts';
+import xxhash from 'xxhash-wasm';
 
-const hashes = await checksums();
+const hashes = await xxhash();
 
 const MAX_BLOCK_BYTES = 128 << 10;
 

@@ -69,6 +69,42 @@ for (const [name, bytes] of Object.entries({ ...COMPRESSED, gzip: gzipSync(UNCOM
   });
 }
 
+describe('bzip2, lz4 and xz', () => {
+  for (const format of ['bzip2', 'lz4', 'xz'] as const) {
+    it(`keep the last block if only the end of the ${format} data is corrupt`, async () => {
+      const changed = Buffer.from(COMPRESSED[format]);
+      changed[changed.length - 2]! ^= 1;
+      const { text, problem } = await unpack(changed, format);
+      assert.equal(text, UNCOMPRESSED_TEXT);
+      assert.match(problem ?? '', format === 'lz4' ? /checksum mismatch/ : /data is corrupt/);
+    });
+
+    it(`skip zeros after the ${format} data`, async () =>
+      assert.deepEqual(await unpack(Buffer.concat([COMPRESSED[format], Buffer.alloc(512)]), format), intact));
+  }
+
+  it('skip the skippable frames of lz4', async () => {
+    const skippable = Buffer.from('502a4d180400000001020304', 'hex');
+    const { lz4 } = COMPRESSED;
+    assert.deepEqual(await unpack(Buffer.concat([lz4, skippable, lz4, skippable]), 'lz4'), {
+      ...intact,
+      text: UNCOMPRESSED_TEXT.repeat(2),
+    });
+  });
+
+  it('refuse an xz window that needs too much memory', async () => {
+    // `echo a | xz --lzma2=preset=0,dict=768MiB`
+    const bytes = Buffer.from(
+      '/Td6WFoAAATm1rRGAgAhASMAAADnJxBkAQABYQoAAAATRz+4k51F1AABGgLcLqV+H7bzfQEAAAAABFla',
+      'base64',
+    );
+    assert.deepEqual(await unpack(bytes, 'xz'), {
+      text: '',
+      problem: 'the compression window is 256 MiB or larger',
+    });
+  });
+});
+
 describe('damaged gzip data', () => {
   it('is decompressed up to the damage, and further if possible', async () => {
     const text = Array.from({ length: 60_000 }, (_, line) => `${line} ${(line * 7919) % 10_007}\n`).join('');

@@ -56,7 +56,7 @@ export function archiveFormatOf(bytes: Uint8Array): ArchiveFormat | undefined {
 }
 
 /** Whether a skippable zstd frame starts here (RFC 8878, 3.1.2). pzstd writes one before each frame. */
-const beginsWithSkippableFrame = (bytes: Uint8Array): boolean =>
+export const beginsWithSkippableFrame = (bytes: Uint8Array): boolean =>
   ((bytes[0] ?? 0) & 0xf0) === 0x50 && bytes[1] === 0x2a && bytes[2] === 0x4d && bytes[3] === 0x18;
 
 /** The commands that extract the unsupported formats. */

@@ -1,7 +1,6 @@
 import type { ArchiveFormat } from './archiveFormat.ts';
-import { unpackBzip2 } from './bzip2.ts';
 import { unpackGzip } from './gzip.ts';
-import { unpackLz4 } from './lz4.ts';
+import { unpackWithLibrary } from './libraryStreams.ts';
 import { unpackSnappy } from './snappy.ts';
 import { withinLimits } from './withinLimits.ts';
 import { unpackZstd } from './zstd.ts';
@@ -9,12 +8,9 @@ import { unpackZstd } from './zstd.ts';
 const UNPACKERS = {
   gzip: withinLimits(unpackGzip),
   zstd: withinLimits(unpackZstd),
-  // Its library and the web streams that it needs are slow to load.
-  xz: withinLimits(async function* (source, control) {
-    yield* (await import('./xz.ts')).unpackXz(source, control);
-  }),
-  bzip2: withinLimits(unpackBzip2),
-  lz4: withinLimits(unpackLz4),
+  xz: withinLimits(unpackWithLibrary('xz')),
+  bzip2: withinLimits(unpackWithLibrary('bzip2')),
+  lz4: withinLimits(unpackWithLibrary('lz4')),
   snappy: withinLimits(unpackSnappy),
 };
 
