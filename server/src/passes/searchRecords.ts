@@ -3,8 +3,10 @@ import { cached } from '../log/cached.ts';
 import type { Dialect, Section } from '../log/format.ts';
 import { type Stamp, stamp } from '../log/instant.ts';
 import type { LogRecord } from '../log/record.ts';
+import { REPLACEMENT_CHARACTER } from '../reading/records/block.ts';
 import { type BufferedBytes, type FoundLine, findText } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
+import { lineDecoder } from '../reading/text/codePage.ts';
 import { byteOrderMark } from '../reading/text/lines.ts';
 import { withoutColours } from '../reading/text/withoutColours.ts';
 import { type TaskControl, yieldToOthers } from '../reading/yielder.ts';
@@ -115,6 +117,8 @@ export class FoundHeader {
   readonly #recent = new Map<number, CachedRecord[]>();
   #bytes: Uint8Array = new Uint8Array(0);
   #bufferOffset = 0;
+  /** Decodes the lines that are not UTF-8. It is made once for each buffer that has one. */
+  #codePage: { readonly offset: number; readonly decode: (line: Uint8Array) => string } | undefined;
   #loaded: BufferedBytes | undefined;
 
   constructor(source: ByteSource, dialect: Dialect, continuationLines: number) {
@@ -243,12 +247,20 @@ export class FoundHeader {
       const isNextRecord = stamps.length > 0 && !Number.isNaN(at);
       if (isNextRecord) break;
       stamps.push(at);
-      lines.push(isFrame ? '' : decoder.decode(bytes.subarray(start, end)));
+      lines.push(isFrame ? '' : this.#decode(bytes.subarray(start, end)));
       offsets.push(this.#bufferOffset + start);
       start = next + 1;
     }
     // With the timestamps, a dialect whose headers have a fixed shape need not parse them again.
     return { firstLine: line, lines, offsets, end: start, ...(this.#dialect.headerShape && { stamps }) };
+  }
+
+  #decode(line: Uint8Array): string {
+    const text = decoder.decode(line);
+    if (!text.includes(REPLACEMENT_CHARACTER)) return text;
+    if (this.#codePage?.offset !== this.#bufferOffset)
+      this.#codePage = { offset: this.#bufferOffset, decode: lineDecoder(this.#bytes) };
+    return this.#codePage.decode(line);
   }
 }
 
