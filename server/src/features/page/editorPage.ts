@@ -16,7 +16,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { groupOfFinding } from '../findings/groups.ts';
 import { explain } from '../incidents/explain.ts';
-import { type Page } from '../render/blocks.ts';
+import type { Page } from '../render/blocks.ts';
 import { findingBlock, recurrenceTarget } from '../render/findingBlock.ts';
 import { htmlBody, LAYOUT_STYLE } from '../render/html.ts';
 import {
