@@ -42,6 +42,20 @@ describe('an archive of collect', () => {
     assert.equal(await keyOfLog(), key);
   });
 
+  it('belongs to the host that its folder names, before its manifest has been read', async () => {
+    const file = new ArchiveFolder().write(
+      '10.0.0.8.tar.gz',
+      gzipSync(await collected(17 << 20), { level: 1 }),
+    );
+    const { unusable } = await findLogsInArchives(new Bundles(), { named: [file] }, { depth: 'start' });
+    const stated = unusable.map(({ manifest }) => [
+      manifest?.host,
+      manifest?.servers,
+      manifest?.isZonePending,
+    ]);
+    assert.deepEqual(stated, [['zk', 1, true]]);
+  });
+
   it('is listed at once if its capture is small', async () => {
     const folder = new ArchiveFolder();
     const file = folder.write('zk.tar.gz', gzipSync(await collected(1 << 20)));

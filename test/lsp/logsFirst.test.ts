@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { copyFileSync } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
 import { describe, it } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { pack } from 'tar-stream';
 import {
   type ProgressToken,
   WorkDoneProgress,
@@ -115,6 +118,29 @@ describe('a collection with large captures and tcpmon data', () => {
     );
     client.dispose();
   });
+});
+
+it('the first answer has the time zone that an archive states before its bulky files', async () => {
+  const manifestStart = 'log-lens collect 1\nhost: a\nzone: Asia/Tokyo\ndate: 2023-10-24T10:00:00+0900\n';
+  const tar = pack();
+  tar.entry({ name: 'a/jvm-7.args' }, 'java\n');
+  tar.entry({ name: 'a/zookeeper.log' }, zookeeperLines(0, 100));
+  tar.entry({ name: 'a/collected.txt' }, manifestStart);
+  tar.entry({ name: 'a/quorum.pcap0' }, Buffer.from(longCapture([Date.UTC(2023, 9, 23)], 'pcap')));
+  tar.entry({ name: 'a/collected.txt' }, `${manifestStart}end\n`);
+  tar.finalize();
+  const folder = new ArchiveFolder();
+  folder.write('a.tar.gz', gzipSync(await buffer(tar)));
+  enlargeArchives(folder.path);
+  const client = await connect(folder);
+  const ask = async (more = {}): Promise<unknown[]> => {
+    const question = { uri: folder.entryUri('a.tar.gz', 'a/zookeeper.log'), line: 50, ...more };
+    const { pending, pivot, unread } = (await client.execute('logLens.correlate', question)) as Correlation;
+    return [pending.length, pivot.zone.name, unread];
+  };
+  assert.deepEqual(await ask(), [1, 'Asia/Tokyo', []]);
+  assert.deepEqual(await ask({ provisional: false }), [0, 'Asia/Tokyo', []]);
+  client.dispose();
 });
 
 it('a large capture beside a server log follows the first answer', async () => {

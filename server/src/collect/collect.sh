@@ -7,7 +7,7 @@
 # host's ZooKeeper. From a folder it takes only what is named like evidence, and a log only if it is text.
 # It takes znodes, and captures that may hold them, only with --data.
 # Of configurations, JVM arguments and crash reports it copies only known parts. LOGS AND ADDED FILES MAY HOLD SECRETS.
-# The last member, collected.txt, lists what is missing. Without it, the archive is incomplete.
+# The last member, collected.txt, lists what is missing. Without its line "end", the archive is incomplete.
 # To review it, read "write_archive" at the end, and part 2. Every file passes through "add_file" there.
 
 set -fu # Names are never expanded as wildcards. There is no -e, so that one bad file costs no other.
@@ -250,6 +250,8 @@ add_file() {
   esac
   case $content:${2##*/}/${target##*/} in crash:* | *hs_err* | *[:/]javacore*) kind=crash ;; esac
   was_seen "named $(inode "$2")" && kind=named
+  # Logs are read before the binary files that follow them, and need the host's time zone.
+  [ "$content" = not-text ] && is_new described && write_text collected.txt "$(describe_host)"
   case $content:$kind:${2##*/}/${target##*/}/ in
     not-text:* | znodes:*) copy_input "$target" <"$2" ;;
     *:settings:* | *:crash:*) copy_through "$2" keep_known "$kind" ;;
@@ -663,9 +665,8 @@ find_captures() {
 # FILE. Prints how many bytes of each packet a capture keeps, or nothing if the file is no capture.
 packet_bytes() { unpack "$1" | od -An -v -N20 -tu4 | xargs | awk '$1 == 2712847316 || $1 == 2712812621 { print $5 }'; }
 
-# Adds the recent captures of the quorum, newest first, and what the script that Log Lens advises saves beside its capture.
+# Adds the recent captures of the quorum, newest first.
 add_captures() {
-  add_matching "$DUMP_NAME" "$(recent_among "$(expand '/var/tmp/zookeeper-??????/*')")"
   find_captures
   total=0
   for capture in $(for found in $(recent_among "$captures"); do stat -Lc '%Y %n' "$found"; done | sort -rn); do
@@ -692,20 +693,28 @@ add_journal() {
   [ "$bytes" -gt 0 ] && write_member journal.log "$bytes" "$now" "$@"
 }
 
+# The script that Log Lens advises saves thread dumps beside its capture.
 add_host_logs() {
   has_syslog=false
   for log in $(list_recent /var/log/syslog /var/log/messages -size +0); do [ -r "$log" ] && has_syslog=true; done
   for log in syslog messages secure auth.log cron cron.log dpkg.log yum.log dnf.rpm.log; do add_log "/var/log/$log"; done
   case $has_syslog:$gaps in false:* | *no-server-log*) add_journal || $has_syslog || gap no-system-log ;; esac
   if kernel=$(dmesg -T || dmesg); then write_text dmesg.txt "$kernel"; else gap unreadable dmesg; fi
+  add_matching "$DUMP_NAME" "$(recent_among "$(expand '/var/tmp/zookeeper-??????/*')")"
+}
+
+# Captures and tcpmon's data are most of an archive. They come last, so that the logs can be read without them.
+add_bulky_files() {
+  add_each any "$requested_bulky"
   can_read /var/lib/tcpmon/db && add_each any "$(list_recent /var/lib/tcpmon/db -name 'tcpmon-dataf-*')"
+  add_captures
 }
 
 # Adds what is named like a log, a thread dump, a capture or tcpmon's data.
 add_folder() {
   folder=$(readlink -f "$1") && files=$(list_recent "$folder") || files=''
   [ -n "$files" ] || gap not-found "$1"
-  add_each any "$(named_like "$BINARY_NAME" "$files")"
+  requested_bulky=$requested_bulky$(named_like "$BINARY_NAME" "$files")$NL
   $wants_data && add_each any "$(named_like /version-2/ "$files")"
   add_matching "$LOG_NAME|$DUMP_NAME" "$files"
   note_tree "$folder"
@@ -713,8 +722,11 @@ add_folder() {
 
 # Adds a file as it is, and its rotations.
 add_named_file() {
-  add_file any "$1"
-  matches "$1" "$BINARY_NAME" && add_each any "$(named_like "$BINARY_NAME" "$(list_related "$1")")"
+  if matches "$1" "$BINARY_NAME"; then
+    requested_bulky=$requested_bulky$1$NL$(named_like "$BINARY_NAME" "$(list_related "$1")")$NL
+  else
+    add_file any "$1"
+  fi
   add_log "$1"
 }
 
@@ -733,13 +745,12 @@ describe_host() {
   printf '%s\n' 'log-lens collect 1' "host: $host" "addresses:$addresses" "date: $(date +%FT%T%z)" \
     "zone: ${zone##*zoneinfo/}" "user: $(id -un)" "since: $since"
   printf %s "$facts" | head -n $MAX_NOTES
-  printf '%s\n' "$missing" end | grep .
 }
 
 write_archive() {
   host=$(uname -n) now=$(date +%s) seen=$NL facts='' gaps='' is_server_done=false
   config='' config_folder='' homes='' client_ports='2181 2281' quorum_ports='2888|3888'
-  arguments='' open_logs='' notes='' known_logs='' found=''
+  arguments='' open_logs='' notes='' known_logs='' found='' requested_bulky=''
   [ "$(id -u)" = 0 ] || gap not-root
   for asked in $requested; do is_new "named $(inode "$asked")"; done
   add_running_servers
@@ -750,9 +761,9 @@ write_archive() {
   add_requested
   [ -n "$config_folder$facts" ] || [ -n "$(server_logs "$found")" ] || gap no-program
   add_host_logs
-  add_captures
+  add_bulky_files
   missing=$(list_gaps)
-  write_text collected.txt "$(describe_host)"
+  write_text collected.txt "$(describe_host && printf '%s\n' "$missing" end | grep .)"
   head -c 1024 /dev/zero
   [ -z "$missing" ] || printf '%s\n' "$missing" >&3
 }

@@ -53,6 +53,16 @@ export function collectionsAmong(files: readonly Unusable[]): Collection[] {
   });
 }
 
+/** Removes the time zones from all manifests while one is still to come, which would set its host apart. */
+export const withoutPartialZones = (files: readonly Unusable[]): readonly Unusable[] =>
+  files.some(({ manifest }) => manifest?.isZonePending) ? files.map(withoutZone) : files;
+
+const withoutZone = cached((file: Unusable): Unusable => {
+  const { manifest } = file;
+  const noZone = { date: undefined, zone: undefined, serverZone: undefined };
+  return manifest ? { ...file, manifest: { ...manifest, ...noZone } } : file;
+});
+
 /** The gaps that `collect` lists, but that leave out nothing known to be evidence. */
 const NO_EVIDENCE = new Set<Gap['kind']>([
   'secret',

@@ -105,6 +105,8 @@ export interface Manifest {
   readonly zone?: string | undefined;
   /** The time zone on the server's command line. */
   readonly serverZone?: string | undefined;
+  /** Set if the time zone is stated only in a part of the archive that has not been read. */
+  readonly isZonePending?: true;
   /** How many servers were running, or had logged recently. */
   readonly servers: number;
   /** The folders of the logs that were not found through a server. */

@@ -3,6 +3,7 @@ import type { OnSkipped, SkipReason } from '../../decoders/unpack/archiveFormat.
 import { Damaged, LimitReached } from '../../decoders/unpack/limits.ts';
 import { cached } from '../../log/cached.ts';
 import { truncated } from '../../protocol/truncated.ts';
+import { MANIFEST_NAME } from '../../zookeeper/collection.ts';
 import { isMacMetadata } from '../discover.ts';
 import type { RunOnce } from '../runOnce.ts';
 import type { Content } from './content.ts';
@@ -87,7 +88,7 @@ export class ListingBuilder<Location extends object> {
           continue;
         }
         if (isMacMetadata(path)) continue;
-        if (this.#files.has(path)) this.#repeated.add(path);
+        if (this.#files.has(path) && !isManifest(path)) this.#repeated.add(path);
         this.#files.set(path, locate(entry));
       }
     } catch (error) {
@@ -120,6 +121,9 @@ export class ListingBuilder<Location extends object> {
     else this.#omitted.set(reason, { count: 1, first: name });
   }
 }
+
+/** `log-lens collect` writes the start of its manifest before the bulky files, and all of it at the end. */
+const isManifest = (path: string): boolean => path.endsWith(`/${MANIFEST_NAME}`);
 
 const repeatedText = (count: number, name: string): string =>
   count === 1

@@ -17,6 +17,7 @@ import type { ArchiveListing } from './archiveListing.ts';
 import { type Bundles, nestedText } from './bundles.ts';
 import { ExtractionProgress } from './extractionProgress.ts';
 import { CannotList } from './listArchive.ts';
+import { provisionalManifest } from './provisionalManifest.ts';
 
 /** The logs found in archives. */
 export interface LogsInArchives {
@@ -24,7 +25,7 @@ export interface LogsInArchives {
   readonly uris: readonly string[];
   /** URIs of the Markdown files. */
   readonly markdown: readonly string[];
-  /** Archives that cannot be listed. */
+  /** Archives that cannot be listed, and the provisional manifests of unfinished ones. */
   readonly unusable: readonly Unusable[];
   /** Notes on the skipped contents of each archive. */
   readonly notes: readonly UnreadFile[];
@@ -182,7 +183,7 @@ async function findLogsIn(
     return { ...none, notes: [{ uri, incomplete: true, reason: nestedText() }] };
   if (search.listed > MAX_LISTED && !search.requested.has(uri)) return { ...none, notes: [tooMany(uri)] };
   try {
-    const { listing, failures } = await listToDepth(location, search, control);
+    const { listing, root, failures } = await listToDepth(location, search, control);
     const { files, notes, problem, whole } = listing;
     search.listed += files.size;
     const { chosen, markdown, note } = await chooseIn(files);
@@ -206,12 +207,14 @@ async function findLogsIn(
       if (mayBeLog(basename(path))) uris.push(bundleUri(inside(path)));
       else parts.push(await findLogsIn(inside(path), search, control));
     }
+    const isPending = whole !== undefined && failures.length === 0;
+    const manifest = isPending ? await provisionalManifest(files, root, location) : undefined;
     parts.push({
       ...none,
-      uris,
+      uris: uris.filter((entry) => entry !== manifest?.uri),
       markdown: markdown.map((path) => bundleUri(inside(path))),
       notes: note ? [{ uri, ...note }] : [],
-      unusable: failures.map((error) => unreadable(uri, error)),
+      unusable: [...failures.map((error) => unreadable(uri, error)), ...(manifest ? [manifest] : [])],
       unfinished: whole ? [uri] : [],
     });
     return {
@@ -234,15 +237,16 @@ async function listToDepth(
   location: BundleLocation,
   { bundles, depth }: Search,
   control: TaskControl,
-): Promise<{ listing: ArchiveListing; failures: unknown[] }> {
+): Promise<{ listing: ArchiveListing; root: string; failures: unknown[] }> {
   const start = await bundles.listStart(location, control);
-  if (!start.whole || depth === 'start') return { listing: start, failures: [] };
-  if (depth === 'so far') return { listing: start.whole.done() ?? start, failures: [] };
+  const { root, whole } = start;
+  if (!whole || depth === 'start') return { listing: start, root, failures: [] };
+  if (depth === 'so far') return { listing: whole.done() ?? start, root, failures: [] };
   try {
-    return { listing: await start.whole(control), failures: [] };
+    return { listing: await whole(control), root, failures: [] };
   } catch (error) {
     control.signal?.throwIfAborted();
-    return { listing: start, failures: [error] };
+    return { listing: start, root, failures: [error] };
   }
 }
 
