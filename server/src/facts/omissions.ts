@@ -30,13 +30,20 @@ const ALWAYS: Span = { from: -Infinity, to: Infinity };
 export class Omissions {
   readonly #spansByNote = new Map<string, Map<string, Span>>();
   readonly #files: ReadFiles;
+  #count = 0;
 
   constructor(files = NO_FILES) {
     this.#files = files;
   }
 
+  /** Rises whenever something is left out, also for a reason that is already recorded. */
+  get count(): number {
+    return this.#count;
+  }
+
   /** Records an omission. Those with the same note are shown as one. */
   add(note: string, { from, to }: Span = ALWAYS): void {
+    this.#count++;
     const spans = this.#spansByNote.get(note) ?? new Map<string, Span>();
     this.#spansByNote.set(note, spans.set(`${from} ${to}`, { from, to }));
   }
@@ -48,6 +55,7 @@ export class Omissions {
   ): (error: unknown) => undefined {
     return (error) => {
       signal?.throwIfAborted();
+      this.#count++;
       const problem = readingProblem(error);
       const isInFileNotes = problem === log.compressed?.problem();
       if (!isInFileNotes) this.add(t('{0}: cannot be read: {1}.', this.#files.nameOf(log.uri), problem));

@@ -1,7 +1,10 @@
 import { createHash } from 'node:crypto';
-import { open, readdir, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
+import { utimesSync } from 'node:fs';
+import { readdir, rename, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { threadId } from 'node:worker_threads';
+import { OpenedFile } from '../reading/source/openedFile.ts';
+import { QuickFileCalls } from '../reading/source/quickFileCalls.ts';
 import { makeFolder } from './makeFolder.ts';
 
 /** The maximum total size of all entries. The least recently used are deleted first. */
@@ -33,6 +36,8 @@ const checksumOf = (bytes: Uint8Array): Buffer => createHash('sha1').update(byte
  */
 export class CacheFolder {
   readonly #path: string;
+  /** A question about a collection reads over a thousand small entries. */
+  readonly #calls = new QuickFileCalls();
   /** Bytes that may be written before the folder is pruned again. Pruning looks at every entry. */
   #bytesUntilPrune = 0;
 
@@ -51,8 +56,7 @@ export class CacheFolder {
     const content = bytes?.subarray(CHECKSUM_BYTES);
     if (!bytes || !content || !checksumOf(content).equals(bytes.subarray(0, CHECKSUM_BYTES)))
       return undefined;
-    const now = new Date();
-    await utimes(entry, now, now).catch(() => undefined);
+    await this.#touch(entry).catch(() => undefined);
     return content;
   }
 
@@ -69,6 +73,15 @@ export class CacheFolder {
     } catch {
       await rm(tempPath, { force: true }).catch(() => undefined);
     }
+  }
+
+  async #touch(entry: string): Promise<void> {
+    const now = new Date();
+    await this.#calls.run(
+      entry,
+      () => utimesSync(entry, now, now),
+      () => utimes(entry, now, now),
+    );
   }
 
   async #prune(): Promise<void> {
@@ -93,11 +106,13 @@ export class CacheFolder {
 
 /** Reads a file, unless another user put it there. */
 async function readOwnFile(path: string): Promise<Buffer | undefined> {
-  const file = await open(path);
+  const file = await OpenedFile.at(path);
   try {
-    const { uid } = await file.stat();
-    return uid === (process.geteuid?.() ?? uid) ? await file.readFile() : undefined;
+    const { uid, size } = await file.stat();
+    if (uid !== (process.geteuid?.() ?? uid)) return undefined;
+    const bytes = Buffer.allocUnsafeSlow(size);
+    return bytes.subarray(0, await file.read(bytes, 0));
   } finally {
-    await file.close();
+    file.close();
   }
 }

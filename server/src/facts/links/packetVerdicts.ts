@@ -55,9 +55,8 @@ export async function packetVerdicts(
   const captures = logs.filter(({ log }) => log.dialect.connections?.segment);
   const ports = servers ? quorumPortsOf(servers.ensemble) : [];
   const silencesByCapture = await mapConcurrently(captures, CONCURRENCY, async (capture) => {
-    const key = [window.from, window.to, capture.clock.offsetMs, ports].join(' ');
-    const silences = await cache(capture.log, key, () => silencesAround(window, capture, ports)).catch(
-      (error: unknown) => servers?.omissions?.onUnreadable(capture.log, control.signal)(error),
+    const silences = await cachedSilences(window, capture, ports).catch((error: unknown) =>
+      servers?.omissions?.onUnreadable(capture.log, control.signal)(error),
     );
     control.signal?.throwIfAborted();
     if (servers?.omissions && (await isTooDense(capture, withMargins(window)).catch(() => false)))
@@ -88,6 +87,15 @@ const withMargins = ({ from, to }: Interval): Interval => ({
 });
 
 const cache = cachedByKey<Omit<FoundSilence, 'capture'>[]>();
+
+/** Works like {@link silencesAround}, through the caches in memory and on disk. */
+const cachedSilences: typeof silencesAround = (window, capture, ports) => {
+  const { log, clock } = capture;
+  const { from, to } = withMargins(window);
+  const key = ['silences', from, to, clock.toStamp(from), clock.toStamp(to), ports].join(' ');
+  const find = (): ReturnType<typeof silencesAround> => silencesAround(window, capture, ports);
+  return cache(log, key, () => log.decoded?.remember?.(key, find) ?? find());
+};
 
 /** Finds the longest silence of each side of each quorum connection that overlaps a window. */
 async function silencesAround(

@@ -91,6 +91,8 @@ async function decodedFile(
     ...(firstAt !== undefined && { firstStamp: stamp(firstAt) }),
     ...(costly?.isExtracted() && { readAhead }),
     recognition: { ...recognition, reason },
+    // Its results may have translated texts too.
+    remember: (name, ...rest) => remember(`${name} in a ${reason}`, ...rest),
     read: async (use) => {
       const { printer } = await indexed();
       return read((source) => use(new PacketText(source, printer)));

@@ -57,7 +57,7 @@ export class OpenedFile {
   }
 
   /** Returns the current size and link count. Rejects with an I/O error, or if the file is closed. */
-  async stat(): Promise<{ readonly size: number; readonly nlink: number; isDirectory(): boolean }> {
+  async stat(): Promise<Pick<Stats, 'size' | 'nlink' | 'uid' | 'isDirectory'>> {
     const descriptor = this.#checkedDescriptor();
     return this.#calls.run<Stats>(
       this.#path,

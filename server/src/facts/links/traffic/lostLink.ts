@@ -24,6 +24,9 @@ export interface LostLink {
   readonly wait: Span | undefined;
   /** One of its sockets has one of these ports. */
   readonly ports: readonly number[];
+  /** The learner's socket, if a line names it. With `quorumPorts`, it then decides {@link endAt}. */
+  readonly socket: string | undefined;
+  readonly quorumPorts: readonly number[];
   /** Returns the end that `local` is, if the two sockets may be those of this connection. */
   endAt(local: string, peer: string): End | undefined;
 }
@@ -118,6 +121,8 @@ function linkFrom(
     },
     wait: timedOut && timeoutBefore(timedOut),
     ports: socket === undefined ? quorumPorts(ports) : [portOf(socket)],
+    socket,
+    quorumPorts: ports,
     endAt(local, other) {
       if (connects(local, other)) return 'learner';
       return connects(other, local) ? 'leader' : undefined;

@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import type { Clock } from '../../../log/clock.ts';
 import type { WirePacket } from '../../../log/connection.ts';
 import { instant, lengthOf, type Span, stamp } from '../../../log/instant.ts';
 import { parseBundleUri } from '../../../protocol/documentUris.ts';
@@ -63,14 +64,19 @@ function folderOf(uri: string): string {
   return joined.slice(0, joined.lastIndexOf('/'));
 }
 
+/** Returns the part of a capture that is read for a timeout. */
+export const stampsAround = (timeout: Span, clock: Clock): Span => ({
+  from: clock.toStamp(instant(timeout.from - MARGIN_MS)),
+  to: clock.toStamp(instant(timeout.to + Math.max(MARGIN_MS, lengthOf(timeout)))),
+});
+
 async function readCapture(
   { log, clock, host }: Recording,
   link: Pick<LostLink, 'timeout' | 'endAt'>,
   omissions: Omissions,
 ): Promise<Capture | undefined> {
   const { timeout } = link;
-  const from = clock.toStamp(instant(timeout.from - MARGIN_MS));
-  const to = clock.toStamp(instant(timeout.to + Math.max(MARGIN_MS, lengthOf(timeout))));
+  const { from, to } = stampsAround(timeout, clock);
   if ((log.compressed?.firstStamp ?? from) > to) return undefined;
   const { range } = await log.timeIndex();
   if (!range || range.max < from || range.min > to) return undefined;

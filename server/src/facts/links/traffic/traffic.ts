@@ -23,12 +23,12 @@ import {
   otherEnd,
   type Reading,
 } from './direction.ts';
-import { measureCaptures } from './fromCaptures.ts';
 import { measureSamples } from './fromSamples.ts';
 import { type LostLink, lostLinkOf } from './lostLink.ts';
-import { readCaptures, type Recording } from './readCaptures.ts';
+import type { Recording } from './readCaptures.ts';
 import { readSamples } from './readSamples.ts';
 import { socketFlowOf } from './socketFlow.ts';
+import { trafficInCaptures } from './trafficInCaptures.ts';
 
 export interface Direction extends Measurement {
   readonly from: Server;
@@ -76,26 +76,22 @@ async function measure(link: LostLink, cluster: Cluster): Promise<LinkTraffic> {
     if (host && ambiguous.includes(host)) return [];
     return host || owner?.myid === undefined ? [{ ...dated, host }] : [];
   });
-  const captures = await readCaptures(
+  const { packets, capturedAt } = await trafficInCaptures(
     recordings.filter(({ log }) => log.decoded?.packets),
     link,
     cluster.omissions,
   );
-  const packets = measureCaptures(captures, timeout);
   // Without a timeout, there is only something to measure if the connection was reset.
   const isWanted = timeout.waiter ?? ENDS.some((end) => packets?.[end].outcome === 'reset');
   const both = isWanted ? combine(packets, await sampled(recordings, link, cluster)) : undefined;
   const directions = ENDS.flatMap((end) =>
     both ? { ...both[end], from: servers[end], to: servers[otherEnd(end)] } : [],
   );
-  const covering = captures.filter(({ to }) => to >= timeout.to - SECOND_MS);
   return {
     link,
     directions: directions.sort((a, b) => rankOf(a) - rankOf(b)),
     recordings,
-    captured: ENDS.filter((end) => covering.some(({ host = end }) => host === end)).map(
-      (end) => servers[end],
-    ),
+    captured: capturedAt.map((end) => servers[end]),
   };
 }
 
