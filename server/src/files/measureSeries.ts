@@ -51,7 +51,8 @@ export function readMeasureSeries(
     runs.get(name) ??
     runOnce((runControl) => {
       const readAll = (): ReturnType<typeof read> => read(log, measure, runControl);
-      return log.decoded?.samples?.remember(`sampled series ${name}`, readAll) ?? readAll();
+      const remember = log.decoded?.samples && log.decoded.remember;
+      return remember?.(`sampled series ${name}`, readAll) ?? readAll();
     });
   runs.set(name, run);
   return run(control);

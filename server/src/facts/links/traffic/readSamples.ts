@@ -157,7 +157,7 @@ async function eachSample(
       }
       return found;
     });
-  const samples = await (log.decoded?.samples?.remember(`sockets ${ports.join()} ${from} ${to}`, readAll) ??
+  const samples = await (log.decoded?.remember?.(`sockets ${ports.join()} ${from} ${to}`, readAll) ??
     readAll());
   if (!samples) return t('too many records per second');
   for (const sample of samples) visit(sample, sample.line);
