@@ -49,7 +49,7 @@ const openLeader = (client: Client, folder: ArchiveFolder): Promise<OpenedBundle
 const settled = (client: Client): Promise<SettledParams> =>
   new Promise((resolve) =>
     client.connection.onNotification('logLens/settled', (news: SettledParams) => {
-      if (news.uris.length > 0 && !news.clocks) resolve(news);
+      if (news.uris.some((uri) => uri.endsWith(LEADER))) resolve(news);
     }),
   );
 
