@@ -10,7 +10,7 @@ import {
   rowTimeText,
 } from '../../client/src/views/incidents/labels.ts';
 import { pageBar } from '../../client/src/views/page/document.ts';
-import { subjectOf } from '../../client/src/views/page/subjects.ts';
+import { followTarget, subjectOf } from '../../client/src/views/page/subjects.ts';
 import { describedBy, withHeadline } from '../../server/src/incidents/statements.ts';
 import type { Incident, IncidentsAnswer, Problem } from '../../server/src/protocol/incidents.ts';
 import type { IncidentsWithUnassigned } from '../../server/src/protocol/unassignedLogs.ts';
@@ -334,6 +334,19 @@ describe('the incident page', () => {
       incident: pause,
     });
     assert.equal(subjectOf(pageTargetOf(pause), { ...answer, incidents: [earlier] }), undefined);
+  });
+
+  it('follows an incident that has moved a little, or that still has its lines', () => {
+    const follow = (incident: typeof pause): unknown =>
+      followTarget(
+        pageTargetOf(pause),
+        { ...answer, incidents: [incident] },
+        { ...answer, incidents: [pause] },
+      );
+    const movedByLogs = { ...pause, from: pause.from - 1, lines: [] };
+    assert.deepEqual(follow(movedByLogs), pageTargetOf(movedByLogs));
+    assert.deepEqual(follow(earlier), pageTargetOf(earlier));
+    assert.equal(follow({ ...earlier, lines: [] }), undefined);
   });
 
   it('links to the summary and to the adjacent incidents', () => {

@@ -117,7 +117,7 @@ const frameWith = (page, selector) =>
 async function find(workbench, text) {
   await workbench.runCommand('Focus First Editor Group');
   await assertEventually(async () => {
-    await workbench.press('Control+f');
+    await workbench.runCommand('Find');
     await workbench.page.locator('.editor-group-container.active .find-widget textarea').first().fill(text);
     for (const key of ['Escape', 'Home']) await workbench.press(key);
     await workbench.waitUntilStill();

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { samplesFolder } from '../../scripts/editor/releases.mjs';
 import { createRunFolder, removeRunFolder } from '../../scripts/editor/runFolder.mjs';
 import { editorArea } from './editorArea.mjs';
-import { assertEventually, eventually, waitLimitMs } from './eventually.mjs';
+import { assertEventually, assertThroughout, eventually, waitLimitMs } from './eventually.mjs';
 import { event } from './incident.mjs';
 import { packagedExtension } from './packagedExtension.mjs';
 import { quickInput } from './quickInput.mjs';
@@ -110,13 +110,31 @@ async function openFromWalkthrough(workbench) {
   await workbench.screenshot('sample-trigger-unusual');
 }
 
+async function assertSampleStaysClosed(workbench, ownCounts) {
+  const sampleTabs = workbench.page.locator('.tab', { hasText: /checkout\.log|syslog/ });
+  const assertOnlyOwnLogs = async () => assert.equal(await workbench.incidentCounts(), ownCounts);
+  await workbench.press('Control+Alt+h');
+  await assertThroughout(1_500, async () => assert.equal(await sampleTabs.count(), 0));
+  await workbench.runCommand('Reopen Closed Editor');
+  await sampleTabs.first().waitFor();
+  await assertThroughout(4_000, assertOnlyOwnLogs);
+}
+
 async function openBesideOwnLog(workbench) {
   const { page } = workbench;
+  await page.locator('.tab', { hasText: 'checkout.log' }).click();
+  await workbench.waitForLanguageMode('Log');
+  await workbench.press('Control+Alt+k');
+  await eventually(workbench.pickItems, (items) => JSON.stringify(items).includes(TRIGGER), 'the trigger');
+  await workbench.acceptMatch(TRIGGER);
+  await page.locator('.quick-input-widget').waitFor({ state: 'hidden' });
+  await eventually(workbench.activeTab, (tab) => tab?.name !== 'checkout.log', 'the jump');
   await workbench.openFile(path.join(samplesFolder, 'recorded/incident/zk-4/zookeeper.log'));
   await page.locator('.notification-toast', { hasText: 'The sample was closed' }).waitFor();
   await page.locator('.tab', { hasText: 'checkout.log' }).waitFor({ state: 'hidden' });
   const isOwnAnswer = (counts) => /^\d incident.*2026-12-25/.test(counts);
   const ownCounts = await eventually(workbench.incidentCounts, isOwnAnswer, 'the incidents of that log');
+  await assertSampleStaysClosed(workbench, ownCounts);
 
   await workbench.runCommand('Open a Sample…');
   const [second] = await Promise.all([

@@ -11,6 +11,7 @@ import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { leadingFinding } from '../views/page/subjects.ts';
 import { watchUser } from '../navigation/watchUser.ts';
 import { undoOwnSplit } from '../views/otherLogsGroup.ts';
+import { unlessCancelled } from './largeLog.ts';
 import { type LineArgument, requestLogLine } from './logLine.ts';
 
 /** Where to open All Logs: at a line, a row of the Incidents view, the subject of a page, or an instant. */
@@ -47,12 +48,6 @@ async function anchorOfTarget(services: Services, target: AllLogsTarget): Promis
   if (target && 'is' in target) return 'began' in target ? { at: target.began } : undefined;
   if (target && 'kind' in target) return 'incident' in target ? { at: target.incident.from } : undefined;
   return requestLogLine(services, target).then(anchorOf, unlessCancelled);
-}
-
-/** Ignores the error of a cursor that is not in a log. */
-function unlessCancelled(error: unknown): undefined {
-  if (error instanceof vscode.CancellationError) throw error;
-  return undefined;
 }
 
 /** Runs "Hide Lines Like This" and "Show Only Lines Like This". */

@@ -9,6 +9,7 @@ import type { Services } from '../services.ts';
 import { type ChatHost, mayHaveChat, toChatOrClipboard, withoutToolReferences } from './chatOrClipboard.ts';
 import { paramsAt } from './correlate.ts';
 import { selectedLines } from './explain.ts';
+import { cursorLineIn, hiddenFileFor, unlessCancelled } from './largeLog.ts';
 
 /** The command's argument: from a link on a page, or from the quick pick. The palette gives none. */
 export type AskArgument = { readonly ofPage: true } | { readonly around: CorrelateParams } | undefined;
@@ -16,7 +17,7 @@ export type AskArgument = { readonly ofPage: true } | { readonly around: Correla
 /** Runs "Ask an Assistant": shows the evidence as a prompt, which the user reads, edits and sends. */
 export async function askAssistant(services: Services, argument: AskArgument): Promise<void> {
   const { server, page, prompts } = services;
-  const subject = argument ?? subjectInEditor(services);
+  const subject = argument ?? subjectInEditor(services) ?? (await subjectInHiddenLog(services));
   const about = !subject || 'ofPage' in subject ? page.promptSubject : subject;
   if (!about) {
     void vscode.window.showWarningMessage(t('Put the cursor on a line of a log first.'));
@@ -76,6 +77,13 @@ function subjectInEditor(services: Services): PromptSubject | undefined {
   return text?.trim()
     ? { lines: { source: 'selection', text }, surroundings: surroundingsOf(editor, text) }
     : { around: paramsAt(services, { uri: document.uri, line: selection.active.line }) };
+}
+
+/** Returns the cursor's line in a log above 50 MB. Rejects if the user cancels. */
+async function subjectInHiddenLog(services: Services): Promise<PromptSubject | undefined> {
+  const uri = hiddenFileFor(undefined);
+  const line = uri && (await cursorLineIn(services, uri).catch(unlessCancelled));
+  return uri && line !== undefined ? { around: paramsAt(services, { uri, line }) } : undefined;
 }
 
 const chatHost = (): ChatHost => ({

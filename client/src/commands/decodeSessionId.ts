@@ -2,15 +2,17 @@ import { t } from '#translate';
 import * as vscode from 'vscode';
 import type { EditorPage } from '#protocol';
 import type { Services } from '../services.ts';
+import { goesOnWithoutSlice } from './largeLog.ts';
 import { sessionIdAt, sessionIdIn } from './sessionIdInText.ts';
 
 /** The number of selected characters that are searched for an id. */
 const MAX_SELECTION_CHARACTERS = 100_000;
 
 /** Decodes the session id that is selected or under the cursor in any editor, or else one that the user enters. */
-export async function decodeSessionId({ page }: Services): Promise<EditorPage | undefined> {
+export async function decodeSessionId(services: Services): Promise<EditorPage | undefined> {
+  if (!(await goesOnWithoutSlice(services, t('Enter an ID')))) return undefined;
   const id = idInEditor(vscode.window.activeTextEditor) ?? (await askForId());
-  return id === undefined ? undefined : page.show({ is: 'session', id });
+  return id === undefined ? undefined : services.page.show({ is: 'session', id });
 }
 
 /** Opens the history of a session, for the link in its hover. */

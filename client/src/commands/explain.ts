@@ -2,9 +2,11 @@ import { t } from '#translate';
 import * as vscode from 'vscode';
 import type { EditorPage, ExplainParams } from '#protocol';
 import type { Services } from '../services.ts';
+import { goesOnWithoutSlice } from './largeLog.ts';
 
 /** Explains the lines that are selected in any editor or, without a selection, those on the clipboard. */
-export async function explain({ page }: Services): Promise<EditorPage | undefined> {
+export async function explain(services: Services): Promise<EditorPage | undefined> {
+  if (!(await goesOnWithoutSlice(services, t('Explain the Clipboard')))) return undefined;
   const selected = selectedLines(vscode.window.activeTextEditor);
   const lines: ExplainParams =
     selected === undefined
@@ -14,7 +16,7 @@ export async function explain({ page }: Services): Promise<EditorPage | undefine
     void vscode.window.showWarningMessage(t('Select or copy some log lines first.'));
     return undefined;
   }
-  return page.show({ is: 'lines', lines });
+  return services.page.show({ is: 'lines', lines });
 }
 
 /**

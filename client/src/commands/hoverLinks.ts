@@ -15,11 +15,12 @@ export interface TextArgument {
   readonly text: string;
 }
 
-/** Shows the references to the id or address at a position. */
-export async function findReferencesAt({ uri, line, character }: PositionArgument): Promise<void> {
-  const position = new vscode.Position(line, character);
-  const selection = new vscode.Range(position, position);
-  await vscode.window.showTextDocument(vscode.Uri.parse(uri), { selection });
+/** Shows the references to the id or address at a position. That of a large log is shown in a slice. */
+export async function findReferencesAt({ slices }: Services, at: PositionArgument): Promise<void> {
+  const location = { uri: vscode.Uri.parse(at.uri), line: at.line };
+  const { uri, line, viewColumn = vscode.ViewColumn.Active } = await slices.documentFor(location);
+  const selection = new vscode.Range(line, at.character, line, at.character);
+  await vscode.window.showTextDocument(uri, { selection, viewColumn });
   await vscode.commands.executeCommand('editor.action.goToReferences');
 }
 

@@ -28,14 +28,13 @@ import {
   copyWiresharkFilter,
   findReferencesAt,
   openLine,
-  type PositionArgument,
   type TextArgument,
 } from './hoverLinks.ts';
 import { copyIncident, correlateIncident, showIncidents } from './incidents.ts';
 import { goBack, stepThroughLogs } from './jump.ts';
 import { atCursor, openSliceHere } from './largeLog.ts';
 import type { LineArgument } from './logLine.ts';
-import { openAroundThisTime, showInWholeLog, type SliceArgument, stepSlice } from './openAroundThisTime.ts';
+import { openAroundThisTime, showInWholeLog, stepSlice } from './openAroundThisTime.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
 import { chooseSample, openSample } from './openSample.ts';
 import { saveReport, saveReportAbout } from './saveReport.ts';
@@ -67,7 +66,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.COPY_EVIDENCE]: (services) => copyEvidence(services),
   [ids.SET_CLOCK]: setClock,
   [ids.ASSIGN_SERVER]: assignServer,
-  [ids.OPEN_AROUND]: (services, argument: SliceArgument) => openAroundThisTime(services, argument),
+  [ids.OPEN_AROUND]: atCursor(openAroundThisTime),
   [ids.EARLIER]: (services, argument: SliceEndArgument) => stepSlice(services, 'earlier', argument),
   [ids.LATER]: (services, argument: SliceEndArgument) => stepSlice(services, 'later', argument),
   [ids.SHOW_IN_WHOLE_LOG]: (services, argument: SliceEndArgument) => showInWholeLog(services, argument),
@@ -82,7 +81,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.COLLECT]: (services) => collectLogs(services),
   [ids.OPEN_BUNDLE]: (services, uri?: vscode.Uri, all?: vscode.Uri[]) => openLogBundle(services, uri, all),
   [ids.CLOSE_BUNDLE]: (services, branch?: BundleBranch) => closeLogBundle(services, branch),
-  [ids.FIND_REFERENCES]: (_services, argument: PositionArgument) => findReferencesAt(argument),
+  [ids.FIND_REFERENCES]: findReferencesAt,
   [ids.COPY_TEXT]: (_services, argument: TextArgument) => copyText(argument),
   [ids.COPY_FILTER]: (_services, packets: unknown) => copyWiresharkFilter(packets),
   [ids.SESSION_HISTORY]: showSessionHistory,

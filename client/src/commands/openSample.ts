@@ -51,6 +51,11 @@ export async function openSample(services: Services, sample: Sample): Promise<vo
 
 /** Shows the sample for which this window was opened, and closes any sample as soon as the user opens own logs. */
 export function watchSamples(services: Services): vscode.Disposable {
+  // "Reopen Closed Editor" brings back a tab, which must not bring back its sample.
+  services.server.ignoresTabOf = (file) =>
+    ALL_SAMPLES.map((sample) => archiveOf(services, sample)).some(
+      (archive) => isInArchive(file, archive) && !services.bundles.isOpen(archive),
+    );
   const ofThisWindow = sampleOfWindow(services);
   // A failure to start the server is logged to the output channel.
   if (ofThisWindow) showSample(services, ofThisWindow).catch(() => undefined);
@@ -114,13 +119,14 @@ async function showSample(services: Services, sample: Sample): Promise<void> {
   await services.incidents.refresh();
 }
 
-/** Closes a sample's archive and its tabs. */
+/** Closes a sample's archive and its tabs, and forgets the ways back to it. */
 async function closeSample(services: Services, sample: Sample): Promise<void> {
   const archive = archiveOf(services, sample);
   const { tabGroups } = vscode.window;
+  const isOfSample = (uri: string): boolean => isInArchive(vscode.Uri.parse(sourceUriOf(uri)), archive);
   const isInSample = ({ input }: vscode.Tab): boolean =>
-    input instanceof vscode.TabInputText &&
-    isInArchive(vscode.Uri.parse(sourceUriOf(input.uri.toString())), archive);
+    input instanceof vscode.TabInputText && isOfSample(input.uri.toString());
+  services.correlations.forgetWhere(isOfSample);
   await Promise.all([
     services.bundles.close({ file: archive.toString() }),
     tabGroups.close(tabGroups.all.flatMap(({ tabs }) => tabs.filter(isInSample))),

@@ -1,4 +1,5 @@
 import { t } from '#translate';
+import type * as vscode from 'vscode';
 import {
   type ChartedMessage,
   type EnsembleChoice,
@@ -10,7 +11,7 @@ import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { undoOwnSplit } from '../views/otherLogsGroup.ts';
 import { findingsOfTarget } from '../views/page/subjects.ts';
-import { TimelinePanel } from '../views/timeline/panel.ts';
+import { type RangeActions, TimelinePanel } from '../views/timeline/panel.ts';
 import type { TimelineTarget } from '../webview/messages.ts';
 import { showAllLogs } from './allLogs.ts';
 import { correlateAndPick } from './correlate.ts';
@@ -51,10 +52,19 @@ function openPanel(
   choice: EnsembleChoice,
   message?: ChartedMessage,
 ): void {
-  const actions = {
-    correlate: (time: string) => correlateAndPick(services, { time }, undefined),
-    merge: (around: number) => showAllLogs(services, { around }),
-    report: (from: number, to: number) => saveReportAbout(services, { from, to }),
-  };
-  TimelinePanel.show(services, services.dist, actions, target, choice).addMessage(message);
+  TimelinePanel.show(services, rangeActions(services), target, choice).addMessage(message);
 }
+
+export function restoreTimeline(
+  services: Services,
+  panel: vscode.WebviewPanel,
+  saved?: EnsembleChoice,
+): void {
+  TimelinePanel.restore(services, rangeActions(services), panel, { ensemble: saved?.ensemble });
+}
+
+const rangeActions = (services: Services): RangeActions => ({
+  correlate: (time) => correlateAndPick(services, { time }, undefined),
+  merge: (around) => showAllLogs(services, { around }),
+  report: (from, to) => saveReportAbout(services, { from, to }),
+});

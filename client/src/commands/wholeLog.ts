@@ -30,7 +30,7 @@ export async function goToLineInLog({ slices }: Services): Promise<void> {
 }
 
 /** Reads `1,200`, `:1200` or `1200:5` as a 0-based line and column. Returns nothing for another text. */
-const parsePosition = (text: string): number[] =>
+export const parsePosition = (text: string): number[] =>
   /^:?\d[\d,]{0,12}(?::\d{1,9})?$/.test(text.trim())
     ? (text.replaceAll(',', '').match(/\d+/g) ?? []).map((digits) =>
         Math.min(END, Math.max(0, Number(digits) - 1)),

@@ -10,13 +10,14 @@ const SCHEMES = new Set(['file', 'untitled', SLICE_SCHEME, BUNDLE_SCHEME]);
  * Preview tabs are listed apart unless they are Markdown, so that a preview from one correlation does not
  * narrow the scope of the next.
  */
-function filesInTabs(): OpenTabs {
+function filesInTabs(server: ServerProcess): OpenTabs {
   const uris = new Set<string>();
   const previews = new Set<string>();
   for (const { input, isPreview } of vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs)) {
     if (!(input instanceof vscode.TabInputText) || !SCHEMES.has(input.uri.scheme)) continue;
     const list = isPreview && !/\.(?:md|markdown)$/i.test(input.uri.path) ? previews : uris;
-    list.add(vscode.Uri.parse(sourceUriOf(input.uri.toString())).toString());
+    const file = vscode.Uri.parse(sourceUriOf(input.uri.toString()));
+    if (!server.ignoresTabOf(file)) list.add(file.toString());
   }
   return { uris: [...uris], previews: [...previews] };
 }
@@ -58,5 +59,5 @@ export function syncOpenTabs(server: ServerProcess): vscode.Disposable {
  */
 export async function sendOpenTabs(server: ServerProcess): Promise<void> {
   const client = await server.client();
-  await client.sendNotification(notifications.openTabs, filesInTabs());
+  await client.sendNotification(notifications.openTabs, filesInTabs(server));
 }

@@ -123,8 +123,12 @@ export class Correlations implements vscode.Disposable {
 
   /** Drops the correlations and starting lines that refer to a document that no longer has its lines. */
   forget(uri: vscode.Uri): void {
-    const isGone = (other: string | undefined): boolean =>
-      other !== undefined && fileOf(other).toString() === uri.toString();
+    this.forgetWhere((other) => fileOf(other).toString() === uri.toString());
+  }
+
+  /** Works like {@link forget} for the documents whose URIs match. */
+  forgetWhere(matches: (uri: string) => boolean): void {
+    const isGone = (uri: string | undefined): boolean => uri !== undefined && matches(uri);
     const { current } = this;
     for (const visit of [...this.#history, this.#visit])
       if (visit?.correlation && urisIn(visit.correlation.answer).some(isGone)) visit.correlation = undefined;

@@ -1,16 +1,15 @@
 import * as vscode from 'vscode';
+import { MAX_DOCUMENT_BYTES } from '#protocol';
 
 /** VS Code calls this a megabyte. */
 export const MIB = 1024 * 1024;
 
-/** Above this size, VS Code hides a file from extensions, so it has no hover, colours or marks. */
-const MAX_EXTENSION_BYTES = 50 * MIB;
 /** Above this size, VS Code asks before it opens a remote file, unless the user set another limit. */
 const REMOTE_CONFIRMATION_BYTES = 10 * MIB;
 
 /** Whether VS Code would ask before opening a file of this size, or hide it from extensions. */
 export const isLarge = (uri: vscode.Uri, bytes: number): boolean =>
-  bytes > Math.min(MAX_EXTENSION_BYTES, confirmationLimit(uri));
+  bytes > Math.min(MAX_DOCUMENT_BYTES, confirmationLimit(uri));
 
 export const prefersSlices = (): boolean =>
   vscode.workspace.getConfiguration('logLens').get<string>('largeFiles.open', 'slice') === 'slice';

@@ -1,7 +1,6 @@
 // Reads the cursor of an editor that VS Code hides from extensions. Only a breakpoint gives its line away.
 
 import * as vscode from 'vscode';
-import { isLoaded } from '../detection/largeFiles.ts';
 
 /** The language in which the manifest allows breakpoints, while the context key is set. */
 const LANGUAGE = 'zookeeper-log';
@@ -9,24 +8,27 @@ const CONTEXT_KEY = 'logLens.readsCursor';
 
 let reading: Promise<number | undefined> | undefined;
 
+/** Whether a breakpoint harms nothing. Adding one activates all of the user's, and a debugger would get it. */
+export const canReadHiddenCursor = (): boolean =>
+  reading !== undefined || (vscode.debug.breakpoints.length === 0 && !vscode.debug.activeDebugSession);
+
 /**
- * Returns the 0-based cursor line of the active tab, which must show `uri`. Undefined if VS Code has refused to
- * load the file. `languageId` is the language that the log should have.
+ * Returns the 0-based cursor line of the active tab, which must show the text of `uri`. `languageId` is the language
+ * that the log should have.
  */
 export function readHiddenCursor(uri: vscode.Uri, languageId: string): Promise<number | undefined> {
-  // A second reading would take the breakpoint of the first for the user's.
+  // A second reading would toggle the breakpoint of the first.
   return (reading ??= read(uri, languageId).finally(() => (reading = undefined)));
 }
 
 async function read(uri: vscode.Uri, languageId: string): Promise<number | undefined> {
-  if (!(await isLoaded(uri))) return undefined;
   await vscode.commands.executeCommand('setContext', CONTEXT_KEY, true);
   try {
-    const line = await toggleAndUndo();
+    const line = await addAndRemove();
     if (line !== undefined) return line;
     // The file has another language, and VS Code never allows breakpoints in `log`.
     await setLanguage(uri, LANGUAGE);
-    return await toggleAndUndo().finally(() => setLanguage(uri, languageId));
+    return await addAndRemove().finally(() => setLanguage(uri, languageId));
   } finally {
     await vscode.commands.executeCommand('setContext', CONTEXT_KEY, false);
   }
@@ -38,17 +40,16 @@ const setLanguage = (uri: vscode.Uri, languageId: string): Thenable<unknown> =>
     .setTextDocumentLanguage({ uri } as vscode.TextDocument, languageId)
     .then(undefined, () => undefined);
 
-/** Toggles the breakpoint at each cursor, puts all breakpoints back as they were, and returns the first line. */
-async function toggleAndUndo(): Promise<number | undefined> {
-  const changes: vscode.BreakpointsChangeEvent[] = [];
-  const listener = vscode.debug.onDidChangeBreakpoints((change) => changes.push(change));
+/** Adds a breakpoint at each cursor, removes them again, and returns the first line. */
+async function addAndRemove(): Promise<number | undefined> {
+  const added: vscode.Breakpoint[] = [];
+  const listener = vscode.debug.onDidChangeBreakpoints((change) => added.push(...change.added));
   try {
     await vscode.commands.executeCommand('editor.debug.action.toggleBreakpoint');
   } finally {
     listener.dispose();
-    vscode.debug.removeBreakpoints(changes.flatMap(({ added }) => added));
-    vscode.debug.addBreakpoints(changes.flatMap(({ removed }) => removed));
+    vscode.debug.removeBreakpoints(added);
   }
-  const [first] = changes.flatMap(({ added, removed }) => [...added, ...removed]);
+  const [first] = added;
   return first instanceof vscode.SourceBreakpoint ? first.location.range.start.line : undefined;
 }

@@ -1,10 +1,7 @@
 import * as vscode from 'vscode';
 import type { UpdateOptions } from '#protocol';
-import { mayBeNotes, type ServerProcess } from '../connection/languageClient.ts';
+import type { ServerProcess } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
-
-/** The delay before a refresh, because tabs and settings often change several times in a row. */
-const DELAY_MS = 2_000;
 
 /** Describes a view, and how it shows an answer of the server as a tree. */
 export interface TreeOptions<Answer, Branch> {
@@ -30,7 +27,7 @@ export interface TreeOptions<Answer, Branch> {
 }
 
 /**
- * Shows an answer of the server as a tree, and requests it again when it may have changed.
+ * Shows an answer of the server as a tree. `Renewals` says when to request it again.
  *
  * Nothing is requested until the view is shown. The context key `ID.isEmpty` is true once the server has
  * found nothing.
@@ -51,7 +48,6 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   #drawn: string | undefined;
   #isDrawing = false;
   #loading: Promise<void> | undefined;
-  #timer: NodeJS.Timeout | undefined;
   #note: string | undefined;
 
   constructor(server: ServerProcess, options: TreeOptions<Answer, Branch>) {
@@ -65,21 +61,8 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
         getTreeItem: options.treeItem,
       },
     });
-    const refreshSoon = (): void => this.scheduleRefresh();
-    this.#subscriptions = vscode.Disposable.from(
-      this.#view.onDidChangeVisibility(
-        ({ visible }) => visible && this.#isStale && this.#answer && this.update(),
-      ),
-      // While the logs are ahead, the next renewal brings the news.
-      server.onDidLearnMore(() => this.#note === undefined && refreshSoon()),
-      vscode.workspace.onDidChangeWorkspaceFolders(refreshSoon),
-      vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
-        if ([...opened, ...closed].some((tab) => isOutsideWorkspace(tab) || isMarkdown(tab))) refreshSoon();
-      }),
-      vscode.workspace.onDidSaveTextDocument((document) => mayBeNotes(document) && refreshSoon()),
-      vscode.workspace.onDidChangeConfiguration((change) => {
-        if (change.affectsConfiguration('logLens')) refreshSoon();
-      }),
+    this.#subscriptions = this.#view.onDidChangeVisibility(
+      ({ visible }) => visible && this.#isStale && this.#answer && this.update(),
     );
   }
 
@@ -101,19 +84,14 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
     if (!this.#isDrawing && this.#content() !== this.#drawn) this.#changed.fire(undefined);
   }
 
-  /** Requests the answer again if it is in use, after any request that is running. */
+  /** Requests the answer again if it is stale and in use, after any request that is running. */
   async update(): Promise<void> {
-    this.#isStale = true;
     await this.#loading;
-    if ((this.#answer ?? this.#errorMessage) && this.#isInUse()) await this.makeCurrent();
+    if (this.#isStale && (this.#answer ?? this.#errorMessage) && this.#isInUse()) await this.makeCurrent();
   }
 
-  scheduleRefresh(): void {
+  markStale(): void {
     this.#isStale = true;
-    this.#timer ??= setTimeout(() => {
-      this.#timer = undefined;
-      if (this.#isStale) void this.update();
-    }, DELAY_MS);
   }
 
   /** Says in the heading that the answer is outdated. */
@@ -127,7 +105,6 @@ export class AnswerTree<Answer, Branch> implements vscode.Disposable {
   }
 
   dispose(): void {
-    clearTimeout(this.#timer);
     this.#subscriptions.dispose();
     this.#view.dispose();
     this.#changed.dispose();
@@ -190,11 +167,3 @@ const ignoreResult = (work: Promise<unknown>): Promise<void> =>
     () => undefined,
     () => undefined,
   );
-
-/** Whether a tab shows Markdown. Logs that it quotes are analysed only while it is open. */
-const isMarkdown = ({ input }: vscode.Tab): boolean =>
-  input instanceof vscode.TabInputText && /\.(?:md|markdown)$/i.test(input.uri.path);
-
-/** Whether a tab shows a file outside the workspace. */
-const isOutsideWorkspace = ({ input }: vscode.Tab): boolean =>
-  input instanceof vscode.TabInputText && !vscode.workspace.getWorkspaceFolder(input.uri);

@@ -1,27 +1,43 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
 import { REFRESH_INCIDENTS } from '../commands/ids.ts';
-import type { ServerProcess } from '../connection/languageClient.ts';
+import { mayBeNotes, type ServerProcess } from '../connection/languageClient.ts';
 import { withDelayedProgress } from '../scheduling/delayedProgress.ts';
 import { timeFormatOf } from './incidents/branches.ts';
 import { timeWithSecondsText } from './incidents/labels.ts';
 import type { IncidentsView } from './incidents/view.ts';
 import type { NodesView } from './nodes/view.ts';
 
-/** Renews the findings when the server says that it is time. Until then, it says up to when they were read. */
+/** The delay before a refresh, because tabs and the server's news often change several times in a row. */
+const DELAY_MS = 2_000;
+/** One command may write several settings. */
+const SETTINGS_DELAY_MS = 200;
+
+/**
+ * Decides when the answer may have changed, refreshes the lists, and then signals that to the other views. Growing
+ * logs wait until the server says that it is time. Until then, it says up to when they were read.
+ */
 export class Renewals implements vscode.Disposable {
   /** `Read up to 17:49:48`, while the logs are ahead of the findings. */
   note: string | undefined;
   readonly #noteChanged = new vscode.EventEmitter<void>();
   readonly onDidChangeNote = this.#noteChanged.event;
   readonly #renewed = new vscode.EventEmitter<void>();
-  /** Fires when changed logs have been analysed. Other views then ask again, and get the same state of the logs. */
+  /** Fires when logs that changed on disk have been analysed. */
   readonly onDidRenew = this.#renewed.event;
+  readonly #changed = new vscode.EventEmitter<void>();
+  /** Fires when the answer has changed, for any reason. Views then ask again, and get the same state of the logs. */
+  readonly onDidChange = this.#changed.event;
   readonly #item = vscode.window.createStatusBarItem('logLens.renew', vscode.StatusBarAlignment.Left, -11);
   readonly #views: readonly [IncidentsView, NodesView];
   readonly #listeners: vscode.Disposable;
   #isBehind = false;
   #running = 0;
+  #timer: NodeJS.Timeout | undefined;
+  /** Whether something has changed that other views may show, even if the findings stay the same. */
+  #hasNews = false;
+  /** The findings as of the last signal. */
+  #findings: string | undefined;
 
   constructor(server: ServerProcess, incidents: IncidentsView, nodes: NodesView) {
     this.#views = [incidents, nodes];
@@ -33,7 +49,25 @@ export class Renewals implements vscode.Disposable {
     this.#listeners = vscode.Disposable.from(
       this.#noteChanged,
       this.#renewed,
+      this.#changed,
       this.#item,
+      incidents.onDidAnswer(() => this.#signal()),
+      // While the logs are ahead, the next renewal brings the news.
+      server.onDidLearnMore(({ uris }) => {
+        this.#hasNews ||= uris.length > 0;
+        if (this.note === undefined) this.#refreshSoon();
+      }),
+      vscode.workspace.onDidChangeWorkspaceFolders(() => this.reportNews()),
+      vscode.window.tabGroups.onDidChangeTabs(({ opened, closed }) => {
+        if ([...opened, ...closed].some((tab) => isOutsideWorkspace(tab) || isMarkdown(tab)))
+          this.#refreshSoon();
+      }),
+      vscode.workspace.onDidSaveTextDocument((document) => mayBeNotes(document) && this.#refreshSoon()),
+      vscode.workspace.onDidChangeConfiguration((change) => {
+        if (!change.affectsConfiguration('logLens')) return;
+        this.#cancelRefresh();
+        this.reportNews(SETTINGS_DELAY_MS);
+      }),
       // A new server does not know that a renewal was pending.
       server.onDidRestart(() => this.#isBehind && void this.#renew()),
       server.onDidChangeLogs(({ isBehind, isDue }) => {
@@ -45,15 +79,50 @@ export class Renewals implements vscode.Disposable {
     );
   }
 
+  /** Refreshes every view soon, because the logs or their settings are different now. */
+  reportNews(delayMs = DELAY_MS): void {
+    this.#hasNews = true;
+    this.#refreshSoon(delayMs);
+  }
+
   dispose(): void {
+    this.#cancelRefresh();
     this.#listeners.dispose();
+  }
+
+  #refreshSoon(delayMs = DELAY_MS): void {
+    for (const view of this.#views) view.markStale();
+    this.#timer ??= setTimeout(() => {
+      this.#timer = undefined;
+      void this.#refresh();
+    }, delayMs);
+  }
+
+  #cancelRefresh(): void {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  }
+
+  async #refresh(): Promise<void> {
+    await Promise.all(this.#views.map((view) => view.update()));
+    this.#signal();
+  }
+
+  #signal(): void {
+    const before = this.#findings;
+    this.#findings = JSON.stringify(this.#views[0].answer) as string | undefined;
+    const hasChanged = this.#hasNews || (before !== undefined && before !== this.#findings);
+    this.#hasNews = false;
+    if (hasChanged) this.#changed.fire();
   }
 
   async #renew(): Promise<void> {
     this.#isBehind = false;
+    this.#hasNews = true;
     this.#running++;
+    for (const view of this.#views) view.markStale();
     await withDelayedProgress(
-      () => Promise.all(this.#views.map((view) => view.update())),
+      () => this.#refresh(),
       () => this.#show(),
     );
     this.#running--;
@@ -78,3 +147,11 @@ export class Renewals implements vscode.Disposable {
     this.#noteChanged.fire();
   }
 }
+
+/** Whether a tab shows Markdown. Logs that it quotes are analysed only while it is open. */
+const isMarkdown = ({ input }: vscode.Tab): boolean =>
+  input instanceof vscode.TabInputText && /\.(?:md|markdown)$/i.test(input.uri.path);
+
+/** Whether a tab shows a file outside the workspace. */
+const isOutsideWorkspace = ({ input }: vscode.Tab): boolean =>
+  input instanceof vscode.TabInputText && !vscode.workspace.getWorkspaceFolder(input.uri);

@@ -5,10 +5,9 @@ import type { LogFile } from '../files/logFile.ts';
 import { findLoneCrs, hasLoneCr } from '../files/loneCrs.ts';
 import { fileOf } from '../files/partAt.ts';
 import { bisect, countBelow } from '../log/bisect.ts';
+import { MAX_DOCUMENT_BYTES } from '../protocol/units.ts';
 import type { Editor } from './editor.ts';
 
-/** A larger log is shown in slices, which have the engine's lines. */
-const MAX_LOG_BYTES = 50 << 20;
 /** How many bytes one answer searches in logs that are not open. */
 const MAX_CLOSED_BYTES = 64 << 20;
 
@@ -71,5 +70,6 @@ function endsLinesAtCr({ documents, hasOurCommands }: Editor, uri: string): bool
   return document ? !hasLoneCr(document.getText()) : hasOurCommands;
 }
 
+/** A larger log is shown in slices, which have the engine's lines. */
 const isShownAsRead = ({ size, decoded, quoted, recognition }: LogFile): boolean =>
-  size <= MAX_LOG_BYTES && !decoded && !quoted && !recognition.isRestored;
+  size <= MAX_DOCUMENT_BYTES && !decoded && !quoted && !recognition.isRestored;

@@ -1,4 +1,4 @@
-import type { CodeActionParams, Location } from 'vscode-languageserver/node';
+import type { CodeActionParams, Location, TextDocumentPositionParams } from 'vscode-languageserver/node';
 import { evidenceToShare } from '../features/correlate/evidence.ts';
 import { codeActions } from '../features/document/codeActions.ts';
 import {
@@ -13,6 +13,7 @@ import {
 import { recogniseDocument } from '../features/logs/recognise.ts';
 import { editorPage } from '../features/page/editorPage.ts';
 import { cutSlice, findFromSlice } from '../features/slices/slice.ts';
+import { withLargeLogsSliced } from '../features/slices/sliceLocations.ts';
 import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
 import { timelineLine } from '../features/timeline/timeline.ts';
 import { editCommentedSetting } from '../files/settingsFile.ts';
@@ -112,11 +113,17 @@ const renewing = <Params>(handler: Handler<Params>, fallback?: unknown): Request
     return handler(context, params, signal);
   }, fallback);
 
-/** A handler whose locations are converted to the lines that the editor shows. */
+/** A handler whose locations are converted to the documents and lines that the editor shows. */
 const located =
-  <Params>(handler: (...args: Parameters<Handler<Params>>) => Promise<Location[]>): Handler<Params> =>
-  async (context, params, signal) =>
-    locationsInEditor(await handler(context, params, signal), context.editor);
+  <Params extends TextDocumentPositionParams>(
+    handler: (...args: Parameters<Handler<Params>>) => Promise<Location[]>,
+  ): Handler<Params> =>
+  async (context, params, signal) => {
+    const { editor } = context;
+    const locations = await locationsInEditor(await handler(context, params, signal), editor);
+    if (!editor.hasOurCommands) return locations;
+    return withLargeLogsSliced(locations, params.textDocument.uri, editor.workspace, { signal });
+  };
 
 /** A handler that gets a correlation back from the client, with the lines that the editor shows. */
 const continuing =

@@ -10,3 +10,6 @@ export const formatCount = (count: number): string => count.toLocaleString('en')
 
 /** No time zone is further from UTC. */
 export const MAX_OFFSET_MINUTES = 18 * 60;
+
+/** Above this size, VS Code hides a file from extensions, so it has no hover, colours or marks. */
+export const MAX_DOCUMENT_BYTES = 50 * 1024 * 1024;

@@ -29,11 +29,7 @@ export function keepAllLogsUpdated(
       if (replaced !== undefined) allLogs.unlink(replaced);
       if (hasGrown) want('append');
     }),
-    renewals.onDidRenew(() => want('reload')),
-    // A clock or a server may have been set.
-    vscode.workspace.onDidChangeConfiguration(
-      (change) => change.affectsConfiguration('logLens') && want('reload'),
-    ),
+    renewals.onDidChange(() => want('reload')),
     vscode.window.onDidChangeVisibleTextEditors(() => wanted.size > 0 && task.request()),
   );
 }

@@ -51,11 +51,13 @@ function patch(old, next) {
   for (const node of before.slice(after.length)) node.remove();
 }
 addEventListener('DOMContentLoaded', () => {
-  addEventListener('message', ({ data: { html, note } }) => {
+  const api = acquireVsCodeApi();
+  addEventListener('message', ({ data: { html, state, note } }) => {
+    api.setState(state);
     document.getElementById('renew').textContent = note ?? '';
     if (html) patch(document.getElementById('page'), new DOMParser().parseFromString(html, 'text/html').getElementById('page'));
   });
-  acquireVsCodeApi().postMessage('ready');
+  api.postMessage('ready');
 });
 `;
 

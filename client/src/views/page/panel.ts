@@ -2,6 +2,7 @@ import { t } from '#translate';
 import * as vscode from 'vscode';
 import {
   type EditorPage,
+  type IncidentsAnswer,
   PAGE_COMMANDS,
   type PageParams,
   type PageTarget,
@@ -15,8 +16,16 @@ import { timeFormatOf } from '../incidents/branches.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { groupOutside } from '../otherLogsGroup.ts';
 import type { Renewals } from '../renewals.ts';
+import { createOnlyPanel } from '../restoredPanels.ts';
 import { BAR_COMMANDS, pageBar, pageDocument } from './document.ts';
-import { needsIncidents, promptSubjectOf, subjectOf, SUMMARY } from './subjects.ts';
+import { followTarget, needsIncidents, promptSubjectOf, subjectOf, SUMMARY } from './subjects.ts';
+
+export const PAGE_VIEW_TYPE = 'logLens.page';
+
+/** What the page saves for a reload of the window. */
+export interface PageState {
+  readonly target: PageTarget;
+}
 
 /** How long to wait for the logs before showing a session's decoded id alone, or only the top of a page. */
 const DRAFT_WAIT_MS = 500;
@@ -32,6 +41,8 @@ export class IncidentPage implements vscode.Disposable {
   readonly #subscription: vscode.Disposable;
   #panel: vscode.WebviewPanel | undefined;
   #target = SUMMARY;
+  /** The last answer that had the target. */
+  #answerWithTarget: IncidentsAnswer | undefined;
   #drawn: PageTarget | undefined;
   /** The newest state of the page, which may have been sent as a message. */
   #html = '';
@@ -52,10 +63,19 @@ export class IncidentPage implements vscode.Disposable {
   /** Shows a page, and returns it. With `keepsFocus`, the focus stays in the list that it was chosen from. */
   async show(target: PageTarget, keepsFocus = false): Promise<EditorPage | undefined> {
     this.#target = target;
+    this.#answerWithTarget = undefined;
     this.#panel ??= this.#open(keepsFocus);
     this.#panel.reveal(this.#panel.viewColumn, keepsFocus);
-    if (needsIncidents(target) && !this.#incidents.answer) await this.#incidents.refresh();
-    return this.#update();
+    return this.#load();
+  }
+
+  /** Takes over the tab from before a reload. VS Code shows it once this has drawn it. */
+  async restore(panel: vscode.WebviewPanel, state?: PageState): Promise<void> {
+    if (this.#panel) return void panel.dispose();
+    this.#target = state?.target ?? SUMMARY;
+    this.#panel = this.#adopt(panel);
+    // The next list of incidents tries again.
+    await this.#load().catch(() => undefined);
   }
 
   /** What to ask an assistant about, if a page with such a subject is visible. */
@@ -77,22 +97,22 @@ export class IncidentPage implements vscode.Disposable {
 
   dispose(): void {
     this.#subscription.dispose();
-    this.#panel?.dispose();
   }
 
   #open(preserveFocus: boolean): vscode.WebviewPanel {
-    const panel = vscode.window.createWebviewPanel(
-      'logLens.page',
-      t('Reading logs…'),
-      { viewColumn: vscode.ViewColumn.Active, preserveFocus },
-      {
-        enableCommandUris: [...Object.values(PAGE_COMMANDS), ...BAR_COMMANDS],
-        enableFindWidget: true,
-        enableScripts: true,
-        enableForms: false,
-        localResourceRoots: [],
-      },
+    const place = { viewColumn: vscode.ViewColumn.Active, preserveFocus };
+    return this.#adopt(
+      createOnlyPanel(PAGE_VIEW_TYPE, t('Reading logs…'), place, { enableFindWidget: true }),
     );
+  }
+
+  #adopt(panel: vscode.WebviewPanel): vscode.WebviewPanel {
+    panel.webview.options = {
+      enableCommandUris: [...Object.values(PAGE_COMMANDS), ...BAR_COMMANDS],
+      enableScripts: true,
+      enableForms: false,
+      localResourceRoots: [],
+    };
     // VS Code reloads a page that was hidden, and the page then asks for its newest state.
     panel.webview.onDidReceiveMessage(() =>
       this.#post(this.#html === panel.webview.html ? undefined : this.#html),
@@ -102,6 +122,21 @@ export class IncidentPage implements vscode.Disposable {
       this.#cancellation?.cancel();
     });
     return panel;
+  }
+
+  async #load(): Promise<EditorPage | undefined> {
+    if (needsIncidents(this.#target) && !this.#incidents.answer) await this.#incidents.refresh();
+    return this.#update();
+  }
+
+  /** Returns the target as an answer names it. While that lacks it, the summary stands in. */
+  #targetIn(answer: IncidentsAnswer): PageTarget {
+    const target = followTarget(this.#target, answer, this.#answerWithTarget);
+    if (!target) return SUMMARY;
+    // It is still the same page, so the reader keeps the place.
+    if (this.#drawn === this.#target) this.#drawn = target;
+    this.#answerWithTarget = answer;
+    return (this.#target = target);
   }
 
   /** Redraws the page. If a newer update cancels this one, it resolves to the newer one's page. */
@@ -116,9 +151,7 @@ export class IncidentPage implements vscode.Disposable {
     this.#cancellation?.cancel();
     const { token } = (this.#cancellation = new vscode.CancellationTokenSource());
     const { answer } = this.#incidents;
-    // New log lines can move the start of an incident, or merge it into another.
-    if (answer && !subjectOf(this.#target, answer)) this.#target = SUMMARY;
-    const target = this.#target;
+    const target = answer ? this.#targetIn(answer) : this.#target;
     const about = subjectOf(target, answer);
     if (!about) return undefined;
     const params: PageParams = {
@@ -177,7 +210,8 @@ export class IncidentPage implements vscode.Disposable {
 
   #post(html?: string): void {
     const { note } = this.#renewals;
-    void this.#panel?.webview.postMessage({ html, note: note && `${note} · ${t('Refresh')}` });
+    const state: PageState = { target: this.#target };
+    void this.#panel?.webview.postMessage({ html, state, note: note && `${note} · ${t('Refresh')}` });
   }
 }
 

@@ -1,10 +1,12 @@
 import {
+  type FindingTarget,
   type IncidentsAnswer,
   type IncidentsWithUnassigned,
   type ListedFinding,
   otherNotes,
   type PageSubject,
   type PageTarget,
+  pageTargetOf,
   type PromptSubject,
 } from '#protocol';
 
@@ -31,6 +33,49 @@ export function indexOfTarget(target: PageTarget, answer: IncidentsAnswer): numb
   const index = findings.findIndex((finding) => finding.from === target.began && isOfKind(finding));
   // After a step of its host's clock, the list has a problem without the time that Correlate knows it by.
   return index >= 0 ? index : findings.findIndex((finding) => 'undated' in finding && isOfKind(finding));
+}
+
+/** New logs may move the start of a finding by this much. */
+const MAX_MOVE_MS = 5_000;
+
+/**
+ * Returns a target as a newer answer names it. New logs can move a finding a little, or merge it into another. A
+ * clock can move it far, but it keeps its lines. `before` is an answer that had it. Undefined if it is gone.
+ */
+export function followTarget(
+  target: PageTarget,
+  answer: IncidentsAnswer,
+  before?: IncidentsAnswer,
+): PageTarget | undefined {
+  if (subjectOf(target, answer)) return target;
+  if (target.is === 'unusual') {
+    const about = target.about && followFinding(target.about, answer, before);
+    return about && { ...target, about };
+  }
+  return 'began' in target ? followFinding(target, answer, before) : undefined;
+}
+
+function followFinding(
+  target: FindingTarget,
+  answer: IncidentsAnswer,
+  before: IncidentsAnswer | undefined,
+): FindingTarget | undefined {
+  const old = before && findingsOf(before)[indexOfTarget(target, before)];
+  const oldLines = new Set(old?.lines.map(({ uri, line }) => `${uri} ${line}`));
+  const distanceOf = ({ from }: ListedFinding): number => Math.abs(from - target.began);
+  const isNear = (finding: ListedFinding): boolean =>
+    finding.findingType === 'problem'
+      ? 'title' in target && finding.title === target.title
+      : 'ensemble' in target && finding.ensemble === target.ensemble && distanceOf(finding) <= MAX_MOVE_MS;
+  const candidates: readonly ListedFinding[] = target.is === 'problem' ? answer.problems : answer.incidents;
+  const nearestFirst = candidates.toSorted((a, b) => distanceOf(a) - distanceOf(b));
+  const finding =
+    nearestFirst.find(({ lines }) => lines.some(({ uri, line }) => oldLines.has(`${uri} ${line}`))) ??
+    nearestFirst.find(isNear);
+  if (!finding) return undefined;
+  const moved = pageTargetOf(finding);
+  const recurrence = target.is === 'recurrence' && moved.is === 'incident' && { ...moved, is: target.is };
+  return recurrence && subjectOf(recurrence, answer) ? recurrence : moved;
 }
 
 /** Returns the findings that a page is about, in time order. Other pages have none. */

@@ -23,9 +23,11 @@ import type {
   ToPage,
 } from '../../webview/messages.ts';
 import { CHART_PROGRESS, isHandledLog, TIMELINE_PROGRESS } from '../../connection/languageClient.ts';
+import { sendOpenTabs } from '../../connection/openTabs.ts';
 import { openAt } from '../../navigation/openAt.ts';
 import type { Services } from '../../services.ts';
 import { groupOutside, undoOwnSplit } from '../otherLogsGroup.ts';
+import { createOnlyPanel } from '../restoredPanels.ts';
 import { timelineHtml } from './html.ts';
 
 /** The actions on a time range that is selected in the timeline. */
@@ -34,6 +36,8 @@ export interface RangeActions {
   merge(from: number, to: number): Promise<void>;
   report(from: number, to: number): Promise<void>;
 }
+
+export const TIMELINE_VIEW_TYPE = 'logLens.timeline';
 
 const MAX_MESSAGES = 4;
 
@@ -44,7 +48,6 @@ export class TimelinePanel {
   /** Shows the timeline, optionally at a target. */
   static show(
     services: Services,
-    dist: vscode.Uri,
     actions: RangeActions,
     target: TimelineTarget | undefined,
     choice: EnsembleChoice,
@@ -53,11 +56,27 @@ export class TimelinePanel {
     const shown = TimelinePanel.#instance && TimelinePanel.#instance.#shownEnsemble;
     if (TimelinePanel.#instance && shown !== undefined && shown !== choice.ensemble)
       TimelinePanel.#instance.#panel.dispose();
-    const panel = (TimelinePanel.#instance ??= new TimelinePanel(services, dist, actions));
+    const panel = (TimelinePanel.#instance ??= new TimelinePanel(
+      services,
+      actions,
+      createOnlyPanel(TIMELINE_VIEW_TYPE, t('Timeline'), vscode.ViewColumn.Active),
+    ));
     panel.#choice = choice;
     panel.#panel.reveal();
     if (target) panel.#showTarget(target);
     return panel;
+  }
+
+  /** Takes over the tab from before a reload. Its page has kept the time range. */
+  static restore(
+    services: Services,
+    actions: RangeActions,
+    panel: vscode.WebviewPanel,
+    choice: EnsembleChoice,
+  ): void {
+    if (TimelinePanel.#instance) return void panel.dispose();
+    TimelinePanel.#instance = new TimelinePanel(services, actions, panel);
+    TimelinePanel.#instance.#choice = choice;
   }
 
   readonly #services: Services;
@@ -79,18 +98,12 @@ export class TimelinePanel {
   #shownEnsemble: string | undefined;
   #pendingTarget: TimelineTarget | undefined;
 
-  private constructor(services: Services, dist: vscode.Uri, actions: RangeActions) {
+  private constructor(services: Services, actions: RangeActions, panel: vscode.WebviewPanel) {
+    const { dist } = services;
     this.#services = services;
     this.#actions = actions;
-    this.#panel = vscode.window.createWebviewPanel(
-      'logLens.timeline',
-      t('Timeline'),
-      vscode.ViewColumn.Active,
-      {
-        enableScripts: true,
-        localResourceRoots: [dist],
-      },
-    );
+    this.#panel = panel;
+    this.#panel.webview.options = { enableScripts: true, localResourceRoots: [dist] };
     this.#panel.webview.html = timelineHtml(this.#panel.webview, dist);
     this.#disposables.push(
       this.#panel.onDidDispose(() => this.#dispose()),
@@ -98,16 +111,9 @@ export class TimelinePanel {
       this.#panel.onDidChangeViewState(() => (this.#isReady &&= this.#panel.visible)),
       this.#panel.webview.onDidReceiveMessage((message: ToExtension) => this.#receive(message)),
       vscode.window.onDidChangeTextEditorSelection(({ textEditor }) => void this.#followCursor(textEditor)),
-      vscode.workspace.onDidChangeConfiguration((change) => {
-        if (this.#isReady && change.affectsConfiguration('logLens.timeline')) void this.#sendCharts();
-      }),
       services.renewals.onDidChangeNote(() => this.#sendRenewalNote()),
-      services.renewals.onDidRenew(() => this.#panel.visible && void this.#sendTimeline()),
+      services.renewals.onDidChange(() => this.#panel.visible && void this.#sendTimeline()),
       services.notes.onDidChange(() => this.#sendNotes()),
-      services.bundles.onDidChange(() => this.#isReady && void this.#sendTimeline()),
-      services.server.onDidLearnMore(({ uris }) => {
-        if (this.#isReady && uris.length > 0) void this.#sendTimeline();
-      }),
     );
   }
 
@@ -176,6 +182,7 @@ export class TimelinePanel {
 
   /** Requests the timeline. An empty page gets the lanes meanwhile. Null if the tab is closed first. */
   async #readTimeline(choice: EnsembleChoice): Promise<(Timeline & ChosenEnsemble) | null> {
+    await sendOpenTabs(this.#services.server);
     const client = await this.#services.server.client();
     const { token } = this.#closed;
     const progressToken = crypto.randomUUID();
