@@ -32,7 +32,7 @@ export async function referencesInNotes(
   const { signal, onSkipped } = search;
   const otherLogs = new Set(snapshot.otherLogs.map(({ uri }) => uri));
   const texts = snapshot.nonLogFiles.filter(
-    ({ uri }) => !(otherLogs.has(uri) && hasLogName(uri.slice(uri.lastIndexOf('/')))),
+    ({ uri, manifest }) => !manifest && !(otherLogs.has(uri) && hasLogName(uri.slice(uri.lastIndexOf('/')))),
   );
   const notes = [
     ...(findBareNumbers ? await readMarkdown(snapshot, search) : []),

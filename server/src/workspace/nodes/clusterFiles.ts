@@ -53,7 +53,7 @@ export async function clusterFilesAmong(
   bundles: Bundles,
   signal?: AbortSignal,
 ): Promise<ClusterFile[]> {
-  const candidates = nonLogFiles.filter(({ uri }) => NAMES.test(nameOf(uri)));
+  const candidates = nonLogFiles.filter(({ uri, manifest }) => !manifest && NAMES.test(nameOf(uri)));
   const files = await mapConcurrently(candidates, CONCURRENCY, async (candidate) => {
     signal?.throwIfAborted();
     return readClusterFile(candidate, bundles);
