@@ -60,7 +60,6 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.BACK]: (services) => goBack(services),
   [ids.OPEN_HIT]: (services, branch: HitBranch | undefined) => openHit(services, branch, false),
   [ids.OPEN_HIT_BESIDE]: (services, branch: HitBranch | undefined) => openHit(services, branch, true),
-  [ids.REFRESH]: (services) => repeatCorrelation(services, 1),
   [ids.WIDER]: (services) => repeatCorrelation(services, 2),
   [ids.NARROWER]: (services) => repeatCorrelation(services, 0.5),
   [ids.COPY_EVIDENCE]: (services) => copyEvidence(services),
@@ -91,7 +90,6 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.COPY_PROMPT]: (_services, uri?: vscode.Uri) => copyPrompt(uri),
   [ids.PROMPT_TO_CHAT]: (_services, uri?: vscode.Uri) => putPromptInChat(uri),
   [ids.OPEN_LINE]: openLine,
-  [ids.REFRESH_NODES]: (services) => services.nodes.refresh(),
   [ids.SHOW_INCIDENTS]: showIncidents,
   [ids.REFRESH_INCIDENTS]: (services) => services.incidents.refresh(),
   [ids.CORRELATE_INCIDENT]: (services, target?: FindingTarget) =>
@@ -100,7 +98,6 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
     copyIncident(services, toIncidentRow(services, target)),
   [ids.SHOW_PAGE]: showPage,
   [ids.SHOW_UNUSUAL]: (services) => showPage(services, { is: 'unusual' }),
-  [ids.SHOW_ZNODES]: (services) => showPage(services, { is: 'znodes' }),
   [ids.SHOW_FILES]: (services) => showPage(services, { is: 'files' }),
   [ids.OPEN_EVIDENCE]: openEvidence,
   [ids.SHOW_TIMELINE]: showTimeline,
@@ -126,7 +123,4 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.SAVE_FULL_REPORT]: (services) => saveReportAbout(services, {}),
   [ids.CHOOSE_SAMPLE]: chooseSample,
   [ids.OPEN_SAMPLE]: (services) => openSample(services, SAMPLES.incident),
-  [ids.OPEN_TRIGGER_SAMPLE]: (services) => openSample(services, SAMPLES.firewall),
-  [ids.OPEN_TCPMON_SAMPLE]: (services) => openSample(services, SAMPLES.tcpmon),
-  [ids.SEARCH_PAST]: filterAllLogs,
 };

@@ -235,7 +235,7 @@ describe('Slices of a log above 50 MB', function () {
     const editor = await openAround(from);
     const at = editor.document.lineAt(editor.selection.active.line).range.end;
     editor.selection = new vscode.Selection(at.translate(0, -'marked'.length), at);
-    const done = run('searchPastHour');
+    const done = run('filterAllLogs');
     const accepting = setInterval(
       () => void vscode.commands.executeCommand('workbench.action.acceptSelectedQuickOpenItem'),
       500,
