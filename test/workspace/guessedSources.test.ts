@@ -64,7 +64,7 @@ const recordOf = (entry: Entry): string => {
     _PID: String(pid),
     MESSAGE: entry.text,
   };
-  return JSON.stringify({ __REALTIME_TIMESTAMP: time, ...fields });
+  return JSON.stringify({ _CMDLINE: 'java '.repeat(150), __REALTIME_TIMESTAMP: time, ...fields });
 };
 
 describe('a learned prefix', () => {
@@ -127,7 +127,7 @@ describe('a journal', () => {
   it('dates each boot by its own lines, and no line by another boot', () => {
     const { lines, problem } = withDates([
       '[  500.000000] zk-1 java[812]: 2026-03-02 10:00:00,000 INFO ready',
-      '[  560.500000] zk-1 kernel: Out of memory',
+      '[  560.500000] zk-1 sudo: admin : COMMAND=/sbin/reboot',
       '[  100.000000] zk-1 systemd[1]: Started cron.service.',
       '[  101.000000] zk-1 systemd[1]: Reached target reboot.target.',
       '[    2.000000] zk-1 systemd[1]: Starting zookeeper.service...',

@@ -28,3 +28,4 @@ export {
 } from './layouts/lineEntries.ts';
 export { TextStore } from './layouts/storedEntries.ts';
 export { hasUptimes, journalModeAdvice, withDates } from './layouts/journalModes.ts';
+export { hasFrames, withoutFrame } from './layouts/framedRecords.ts';

@@ -23,6 +23,7 @@ import {
   TextStore,
   unknownJsonText,
   withDates,
+  withoutFrame,
 } from '../../formats/exports.ts';
 import { LF } from '../../log/ascii.ts';
 import { isNameOf } from '../../log/fieldNames.ts';
@@ -127,6 +128,10 @@ export const convertUptimes: Converter = async (bytes, control) => {
   const { lines, problem } = withDates(bytes.toString().split('\n'));
   return { ...(await convertLines(Buffer.from(lines.join('\n')), control)), problems: [problem] };
 };
+
+/** Reads records in frames. Its log has the same lines, as plain JSON. */
+export const convertFrames: Converter = (bytes, control) =>
+  convertLines(Buffer.from(bytes.toString().split('\n').map(withoutFrame).join('\n')), control);
 
 export const LINES_PER_YIELD = 200;
 

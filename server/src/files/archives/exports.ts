@@ -5,6 +5,7 @@ import { isRotatedByLogger, type Recognised } from '../../formats/detect.ts';
 import {
   beginsAsJson,
   csvTableIn,
+  hasFrames,
   hasHostsFirst,
   hasUptimes,
   HEAD_BYTES,
@@ -27,6 +28,7 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import {
   convertCsv,
   type Converter,
+  convertFrames,
   convertJson,
   convertLines,
   convertUptimes,
@@ -70,6 +72,7 @@ const UPTIMES: ExportKind = {
   convert: convertUptimes,
   describe: () => t('the lines have uptimes, so they are read from a copy with dates'),
 };
+const FRAMES: ExportKind = { ...JSON_TEXT, logName: (name) => name, convert: convertFrames };
 
 /** Recognises the kinds of export that the first lines show, before it is known what log they hold. */
 function syntaxOf(head: FileHead): ExportKind | undefined {
@@ -89,6 +92,7 @@ export async function exportKindOf(
   const head = fileHeadOf(headBytes ?? (await bytesAt(source, 0, HEAD_BYTES)));
   const syntax = found ? undefined : syntaxOf(head);
   if (syntax) return syntax;
+  if (hasFrames(head)) return FRAMES;
   if (hasUptimes(head) && !found?.standIn) return UPTIMES;
   const storage = storageOf(head);
   const isServersJson = storage === 'json' && found?.dialect.catalogue !== undefined;
@@ -165,7 +169,7 @@ export function documentExportIn(file: ExportCandidate): Export | undefined {
   return found && { ...found, isRefused: kind === JSON_TEXT || isUnreadableTable === true };
 }
 
-/** Describes a log whose lines must be dated or ordered first. Rejects with an I/O error. */
+/** Describes a log whose lines must be unwrapped, dated or ordered first. Rejects with an I/O error. */
 export async function lineExportIn(file: ExportCandidate, found: Recognised): Promise<Export | undefined> {
   const kind = await exportKindOf(file.source, file.headBytes, found);
   return kind && describe(file, kind);

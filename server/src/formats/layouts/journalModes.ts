@@ -6,16 +6,19 @@ import { formatOffset } from '../../log/zone.ts';
 import { firstDateIn, type ParsedDate } from './dates.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 
-/** The header of `short-monotonic` and `short-delta`. `dmesg` has the same uptime, but no host. */
+/** The header of `short-monotonic` and `short-delta`. */
 const UPTIME_HEADER =
-  /^(\[ {0,5}(\d{1,10}\.\d{6})[ <>*\d.]{0,24}\]) ([\w.-]{1,255}) ([^\s[:]{1,80}(?=\[\d{1,10}\]: )|kernel(?=: ))\S{1,13} /;
+  /^(\[ {0,5}(\d{1,10}\.\d{6})[ <>*\d.]{0,24}\]) ([\w.-]{1,255}) ([^\s[:]{1,80})(\[\d{1,10}\])?: /;
 
 const SAMPLED_LINES = 40;
 
 /** Whether a file is a journal with uptimes in place of dates. */
-export function hasUptimes({ lines }: FileHead): boolean {
+export function hasUptimes({ lines }: Pick<FileHead, 'lines'>): boolean {
   const sample = lines.slice(0, SAMPLED_LINES);
-  return sample.filter((line) => UPTIME_HEADER.test(line)).length * 2 > sample.length;
+  const headers = sample.map((line) => UPTIME_HEADER.exec(line)).filter((header) => header !== null);
+  // Some lines of `dmesg` look alike: `[    1.204511] usb 1-1: new device`.
+  const hasProgram = headers.some(({ 4: program, 5: pid }) => pid !== undefined || program === 'kernel');
+  return hasProgram && headers.length * 2 > sample.length;
 }
 
 interface Entry {
@@ -101,19 +104,19 @@ const LOSSY_MODES = {
   verbose: /^\w{3} [\d-]{10} [\d:.]{15} \S{1,6} \[s=[\da-f]{32};/,
   export: /^__CURSOR=s=/,
   'with-unit': /^\w{3} [\d-]{10} [\d:]{8} \S{1,6} \S{1,255} \S{1,250}\.(?:scope|service)\[\d{1,10}\]: /,
-  'short-monotonic': UPTIME_HEADER,
 };
 
-/** What systemd logs when a service ends, without the header that would date it. */
-const BARE_END_OF_UNIT =
-  /^(?:[\w@.-]{1,100}\.service: Main process exited|Stopping [\w@.-]{1,100}\.service )/;
+/** What systemd, cron and PAM log, without the header that would date it. */
+const BARE_HOST_LINE =
+  /^(?:[\w@.-]{1,100}\.service: Main process exited|St(?:arted|opping) [\w@.-]{1,100}\.service |\(\w{1,32}\) CMD \(|pam_unix\()/;
 
 /** Names the mode to use, if journalctl printed a file in one that loses evidence. */
 export function journalModeAdvice({ lines }: Pick<FileHead, 'lines'>): string | undefined {
   const first = lines.slice(0, 2);
   const [mode] = Object.entries(LOSSY_MODES).find(([, sign]) => first.some((line) => sign.test(line))) ?? [];
   if (mode) return adviceOn(mode);
-  return lines.some((line) => BARE_END_OF_UNIT.test(line)) ? adviceOn('cat') : undefined;
+  if (hasUptimes({ lines })) return adviceOn('short-monotonic');
+  return lines.some((line) => BARE_HOST_LINE.test(line)) ? adviceOn('cat') : undefined;
 }
 
 const adviceOn = (mode: string): string =>

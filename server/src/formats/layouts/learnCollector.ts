@@ -4,10 +4,11 @@ import { restoreLine } from '../restoreLine.ts';
 import { type LogCollector, hasContent, chainCollectors, plainLine } from './collector.ts';
 import { hasMessageName, learnJsonCollector } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';
+import { labelCollector } from './labels.ts';
 import { loggerTextStart } from './loggerTextStart.ts';
 import { learnPrefix, type Prefix } from './prefix.ts';
 import { syslogCollector } from './syslogCollector.ts';
-import { isFullyKnown, outerWrapperOf } from './wrappers.ts';
+import { isSourcePrefix, outerWrapperOf } from './wrappers.ts';
 
 /** How many header lines are used to learn a prefix. */
 const MAX_HEADERS = 40;
@@ -24,7 +25,8 @@ export function learnCollector(
   startOf = loggerTextStart,
 ): LogCollector | undefined {
   const known = outerWrapperOf(lines);
-  let collector = isFullyKnown(known) ? chainCollectors(plainLine, known) : plainLine;
+  let collector =
+    known === labelCollector || isSourcePrefix(known) ? chainCollectors(plainLine, known) : plainLine;
   let texts = lines.map((line) => collector(line).text);
   for (let count = 0; count < MAX_COLLECTORS; count++) {
     const headers = firstMatching(spreadOut(texts), MAX_HEADERS, (line) => startOf(line) !== undefined);

@@ -8,7 +8,7 @@ import { isLineOfCompose } from '../../zookeeper/docker/statements.ts';
 import type { IsOwn } from '../ownLinesOnly.ts';
 import { chainCollectors, hasContent, plainLine, statedBySource } from './collector.ts';
 import { HOST_LOG, lineOfFields } from './json.ts';
-import { createField, jsonValuesIn } from './jsonLine.ts';
+import { jsonValuesIn } from './jsonLine.ts';
 import { labelCollector } from './labels.ts';
 import { loggerTextStart, STACK_TRACE } from './loggerTextStart.ts';
 import { syslogCollector } from './syslogCollector.ts';
@@ -97,29 +97,12 @@ const JSON_RECORD: LogCollector = (line) => {
   return unwrapped.source === '' && program ? { ...unwrapped, stated: { program } } : unwrapped;
 };
 
-/** What precedes a record in journalctl's `json-sse` and `json-seq`, and in Fluent Bit's file: `tag: [time, `. */
-// eslint-disable-next-line no-control-regex
-const BEFORE_RECORD = /^(?:data: |\x1e|(\S{1,250}): \[(\d{10}\.\d{1,9}), )(?=\{")/;
-
-/** Reads a record in JSON that does not begin its line. A tag stands for a missing host. */
-const framedRecord: LogCollector = (line) => {
-  const [{ length } = '', tag = '', time] = BEFORE_RECORD.exec(line) ?? [];
-  const values = length > 0 && jsonValuesIn(line.slice(length, line.lastIndexOf('}') + 1));
-  if (!values) return plainLine(line);
-  const fallbacks = [createField('time', time ?? ''), createField('instance_id', tag)];
-  const unwrapped = lineOfFields([...values, ...fallbacks], () => true);
-  return unwrapped
-    ? { ...unwrapped, columnOf: (index) => length + unwrapped.columnOf(index), isRecord: true }
-    : plainLine(line);
-};
-
 const isDockerRecord = (line: string): boolean => line.startsWith('{"log":"');
 
 const FORMS: readonly Form[] = [
   ...PREFIXES,
   { unwrap: CRI },
   { unwrap: labelCollector },
-  { unwrap: framedRecord },
   { unwrap: syslogCollector, isOn: (line) => readSyslogLine(line) !== undefined },
   { unwrap: TIME, isAmbiguous: true },
   { unwrap: JSON_RECORD, isOn: isDockerRecord },
@@ -161,10 +144,6 @@ export const outerWrapperOf = cached((lines: readonly string[]) => formOf(sample
 /** Whether a wrapping is a prefix that only names the source. */
 export const isSourcePrefix = (wrapper: LogCollector | undefined): wrapper is LogCollector =>
   PREFIXES.some(({ unwrap }) => unwrap === wrapper);
-
-/** Whether a wrapping is read from its known fields, so that nothing about it needs to be learned. */
-export const isFullyKnown = (wrapper: LogCollector | undefined): wrapper is LogCollector =>
-  wrapper === labelCollector || wrapper === framedRecord || isSourcePrefix(wrapper);
 
 /**
  * Finds all layers of wrapping, such as a pod's name and then a time. A syslog inside another layer is a host's log,
