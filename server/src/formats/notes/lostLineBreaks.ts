@@ -1,5 +1,4 @@
-import { traceBreaks } from '../tolerant/paste.ts';
-import { readLine } from '../tolerant/readLine.ts';
+import { readLine, traceStart } from '../tolerant/readLine.ts';
 import { type PastedLine, slice } from './pastedLine.ts';
 
 // A web page or a chat may join the lines of a log, with spaces or without.
@@ -45,6 +44,36 @@ export function withLineBreaks(line: PastedLine): PastedLine[] {
   const prompt = text.search(LAST_PROMPT);
   const starts = [margin, ...breaks, ...(prompt < 0 ? [] : [prompt])];
   return splitAt(slice(line, 0, text.length - margin), starts).flatMap(withTraceLines);
+}
+
+/** Matches the start of each frame, cause and further exception in a stack trace that lost its line breaks. */
+const TRACE_LINE =
+  /(?<=\S\s{1,9}|\))(?:at (?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\(|Caused by: (?:\w{1,40}\.){2}|\.\.\. \d{1,5} (?:more|common))|(?<=\S)at (?:javax?|sun|jdk|org)\.[\w$@/.<>]{1,300}\(|(?<=\.java:\d{1,6}\)\s{1,9})(?:[a-z]\w{0,40}\.){2,12}[A-Z][\w$]{0,120}(?:Exception|Error)\b/g;
+
+/** An exception directly after the last word of its message. */
+const GLUED_EXCEPTION = /(?<=\w)(?:javax?|org\.apache)\.[\w.$]{1,200}(?:Exception|Error)\b/;
+
+/**
+ * Finds the columns at which the lines of a stack trace begin, if it is on the line of its message. `mayLackFrames`
+ * allows an exception alone.
+ */
+function traceBreaks(text: string, mayLackFrames = false): number[] {
+  const frames = Array.from(text.matchAll(TRACE_LINE), ({ index }) => index);
+  if (frames.length === 0 && !mayLackFrames) return [];
+  const line = readLine(text.slice(0, frames[0]).trimEnd());
+  if (line.kind === 'text') return [];
+  if (line.kind !== 'header') return frames.filter((column) => column > line.start);
+  const head = text.slice(0, frames[0]);
+  const glued = frames.length > 0 ? head.search(GLUED_EXCEPTION) : -1;
+  if (glued >= 0) return [glued, ...frames];
+  const start = traceStart(head);
+  if (start === head.length) return [];
+  // A message may quote the exception that follows it.
+  const [name = ''] = /^[\w.$]+/.exec(head.slice(start)) ?? [];
+  const last = head.lastIndexOf(` ${name}`) + 1;
+  const isInMessage = /(?: due to|\w(?:Exception|Error):) $/.test(head.slice(0, last));
+  if (frames.length === 0 && (isInMessage || !line.header.writer)) return [];
+  return isInMessage || last <= line.start ? frames : [last, ...frames];
 }
 
 function withTraceLines(line: PastedLine): PastedLine[] {

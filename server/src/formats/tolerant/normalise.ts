@@ -4,7 +4,7 @@ import { DAY_MS } from '../../protocol/units.ts';
 import type { NormalisedLine, LineNormaliser } from '../layouts/normalise.ts';
 import { restoreLine } from '../restoreLine.ts';
 import { parseHeaderLeniently } from '../zookeeper/header.ts';
-import { messageLines, type Paste, type PastedRecord, type NumberedLine, traceLines } from './paste.ts';
+import type { Paste, PastedRecord, NumberedLine } from './paste.ts';
 import { readLine } from './readLine.ts';
 
 // Converts a paste (a few copied log lines, possibly incomplete or wrapped) to ZooKeeper's default layout.
@@ -43,6 +43,15 @@ function prefixOf({ header: { myid, level, thread, className } }: PastedRecord, 
   return `${dateText(stamp)}${myid === undefined ? '' : ` [myid:${myid}]`} - ${level} [${thread}:${className}@?] - `;
 }
 
+const messageOf = ({ first, missingStart, rest }: PastedRecord): string =>
+  rest[0] === first ? missingStart : missingStart + first.text;
+
+/** Writes a frame of a stack trace as Java prints it. */
+function asPrinted({ kind, text }: Pick<NumberedLine, 'kind' | 'text'>): string {
+  if (kind !== 'frame') return text;
+  return /^(?:at |\.\.\.)/.test(text) ? `\t${text}` : `\tat ${text}`;
+}
+
 /**
  * Rewrites the whole paste with made-up timestamps. A client's lines keep their prefix, which may name the
  * session.
@@ -51,10 +60,9 @@ export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {
   const stamps = standInStamps(paste);
   const lines = paste.records.flatMap((record, index) => {
     const { first, header, rest } = record;
-    const [message = '', ...trace] = messageLines(record);
     const isHeaderless = rest[0] === first;
     const pastedText = isHeaderless ? first.text : first.fullText;
-    const body = paste.writer === 'server' ? message : pastedText;
+    const body = paste.writer === 'server' ? messageOf(record) : pastedText;
     const isUndated = header.date === undefined;
     const origin = {
       line: first.line,
@@ -63,12 +71,11 @@ export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {
     };
     return [
       { ...origin, text: prefixOf(record, stamps[index] ?? 0) + body },
-      ...(paste.writer === 'server' ? trace : []).map((text) => ({ ...origin, text })),
-      ...rest.flatMap((entry) => {
+      ...rest.map((entry) => {
         // If the copy starts at a "Caused by" line, that line becomes the record's exception.
         const traceLine =
           entry === first ? { ...entry, text: entry.text.replace(/^Caused by: /, '') } : entry;
-        return traceLines(traceLine).map((text) => ({ line: entry.line, isUndated, text }));
+        return { line: entry.line, isUndated, text: asPrinted(traceLine) };
       }),
     ];
   });
@@ -107,14 +114,14 @@ function normaliseHeader(record: PastedRecord, stamp: number, original: string):
       originalColumns: () => date.originalColumns(0, date.end),
     });
   }
-  return { text: prefix + messageLines(record).join('\n'), stamp, pieces, source: '' };
+  return { text: prefix + messageOf(record), stamp, pieces, source: '' };
 }
 
 function normaliseContinuation(
   line: Pick<NumberedLine, 'kind' | 'start' | 'text'>,
   original: string,
 ): NormalisedLine {
-  const text = traceLines(line).join('\n');
+  const text = asPrinted(line);
   const start = Math.max(0, text.indexOf(line.text.slice(0, 20)));
   return { text, stamp: NaN, pieces: [pieceOf(original, line.start, start, line.text.length)], source: '' };
 }

@@ -3,7 +3,7 @@ import { clientReader } from '../clients/reader.ts';
 import { restoreLine } from '../restoreLine.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { messageAbove, missingBeginning, knownMessageIn } from './messages.ts';
-import { type PastedHeader, type PastedLine, readLine, traceStart } from './readLine.ts';
+import { type PastedHeader, type PastedLine, readLine } from './readLine.ts';
 
 /** A classified line of pasted text, with its line number and full text. */
 export type NumberedLine = PastedLine & { readonly line: number; readonly fullText: string };
@@ -167,60 +167,4 @@ function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefi
         : undefined,
   };
   return { header, first, missingStart: above?.message ?? '', rest };
-}
-
-/** Matches the start of each frame, cause and further exception in a stack trace that lost its line breaks. */
-const TRACE_LINE =
-  /(?<=\S\s{1,9}|\))(?:at (?:[\w$@/-]{1,80}\.){2,16}[\w$<>]{1,80}\(|Caused by: (?:\w{1,40}\.){2}|\.\.\. \d{1,5} (?:more|common))|(?<=\S)at (?:javax?|sun|jdk|org)\.[\w$@/.<>]{1,300}\(|(?<=\.java:\d{1,6}\)\s{1,9})(?:[a-z]\w{0,40}\.){2,12}[A-Z][\w$]{0,120}(?:Exception|Error)\b/g;
-
-/** An exception directly after the last word of its message. */
-const GLUED_EXCEPTION = /(?<=\w)(?:javax?|org\.apache)\.[\w.$]{1,200}(?:Exception|Error)\b/;
-
-/**
- * Finds the columns at which the lines of a stack trace begin, if it is on the line of its message. `mayLackFrames`
- * allows an exception alone.
- */
-export function traceBreaks(text: string, mayLackFrames = false): number[] {
-  const frames = Array.from(text.matchAll(TRACE_LINE), ({ index }) => index);
-  if (frames.length === 0 && !mayLackFrames) return [];
-  const line = readLine(text.slice(0, frames[0]).trimEnd());
-  if (line.kind === 'text') return [];
-  if (line.kind !== 'header') return frames.filter((column) => column > line.start);
-  const head = text.slice(0, frames[0]);
-  const glued = frames.length > 0 ? head.search(GLUED_EXCEPTION) : -1;
-  if (glued >= 0) return [glued, ...frames];
-  const start = traceStart(head);
-  if (start === head.length) return [];
-  // A message may quote the exception that follows it.
-  const [name = ''] = /^[\w.$]+/.exec(head.slice(start)) ?? [];
-  const last = head.lastIndexOf(` ${name}`) + 1;
-  const isInMessage = /(?: due to|\w(?:Exception|Error):) $/.test(head.slice(0, last));
-  if (frames.length === 0 && (isInMessage || !line.header.writer)) return [];
-  return isInMessage || last <= line.start ? frames : [last, ...frames];
-}
-
-/** Restores the indent and the line breaks of a stack trace line, as Java prints them. */
-export function traceLines({ kind, text }: Pick<PastedLine, 'kind' | 'text'>): string[] {
-  if (kind !== 'exception' && kind !== 'frame') return [text];
-  const fullText = kind === 'frame' && !/^(?:at |\.\.\.)/.test(text) ? `at ${text}` : text;
-  return [0, ...traceBreaks(fullText)]
-    .map((start, at, starts) => fullText.slice(start, starts[at + 1]).trim())
-    .map((line) => (/^(?:at |\.\.\.)/.test(line) ? `\t${line}` : line));
-}
-
-/** The message of a record, and the lines of a stack trace that was on the same line. */
-export function messageLines({ first, missingStart, rest }: PastedRecord): string[] {
-  if (rest[0] === first) return [missingStart];
-  const text = missingStart + first.text;
-  const end = traceStart(text);
-  const message = text.slice(0, end).trimEnd();
-  const trace = text.slice(end);
-  // Some messages end with an exception of their own.
-  const isSeparate =
-    message !== '' &&
-    trace !== '' &&
-    (trace.search(TRACE_LINE) >= 0 || rest[0]?.kind === 'frame' || !knownMessageIn(text, ''));
-  return isSeparate && knownMessageIn(message, '')
-    ? [message, ...traceLines({ kind: 'exception', text: trace })]
-    : [text];
 }
