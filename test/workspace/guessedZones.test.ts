@@ -95,3 +95,27 @@ describe('servers that write to one file', () => {
     assert.doesNotMatch(answer, /The clock of/);
   });
 });
+
+describe('a server log beside the description of its pod', () => {
+  const zoneWith = async (started: string): Promise<string | undefined> => {
+    const description = `Name:         zk-1
+Namespace:    default
+Containers:
+  zookeeper:
+    State:          Running
+      Started:      Mon, 02 Mar 2026 ${started}
+    Restart Count:  0
+`;
+    return /times in (\S+)/.exec(
+      await run({ ...RESTART, 'zk-1/describe.txt': description }, 'incidents'),
+    )?.[1];
+  };
+
+  it('is in the time zone in which it begins with its container', async () => {
+    assert.equal(await zoneWith('09:59:57 +0000'), 'UTC');
+    assert.equal(await zoneWith('02:59:57 +0100'), '+08:00');
+  });
+
+  it("keeps the reader's if it begins at another time", async () =>
+    assert.equal(await zoneWith('09:52:00 +0000'), 'America/New_York'));
+});

@@ -8,6 +8,7 @@ import type { Settings } from '../settings.ts';
 import { withMacOffsetsAssumed } from './macOffsets.ts';
 import { withoutUnseenChanges, withSeasons } from './seasons.ts';
 import { clockOfUnfolded, resolveRepeatedHours } from './unfold.ts';
+import { withZoneByStarts } from './zoneByStarts.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
 
@@ -111,7 +112,7 @@ export async function findZones(
 ): Promise<ReadonlyMap<string, Clock>> {
   const clocks = await withZonesByTransactions(
     logs,
-    await clocksOf(logs, settings, servers, otherLogs),
+    await withZoneByStarts(logs, await clocksOf(logs, settings, servers, otherLogs)),
     control,
   );
   const checked = await withoutUnseenChanges(logs, await withMacOffsetsAssumed(logs, clocks), control);
