@@ -7,7 +7,8 @@ import type { ClientEvent, ClientSession } from './clientSessions.ts';
 import { creationsWithin } from './creations.ts';
 
 /** How far the clock of a client that logs no ids may be off, in ms. The smaller tolerance is tried first. */
-const TOLERANCES_MS = [20, 2_000];
+const SAME_MOMENT_MS = 20;
+const TOLERANCES_MS = [SAME_MOMENT_MS, 2_000];
 
 /**
  * Infers the ids of sessions whose client library logs none. An id is accepted if it is the only one that the
@@ -80,9 +81,13 @@ function matchRefusals(
   return listsBy(expired, (session) => {
     const { at, resolutionMs, server = '' } = expiryOf(session) as ClientEvent;
     const myid = ensemble.addresses.serverAt(server)?.myid;
-    const matches = refusals
-      .slice(countBelow(times, at - toleranceMs), countBelow(times, at + resolutionMs + toleranceMs))
-      .filter((refusal) => myid === undefined || refusal.myid === myid);
+    const within = (ms: number): typeof refusals =>
+      refusals.slice(countBelow(times, at - ms), countBelow(times, at + resolutionMs + ms));
+    // Two sessions in one log get each other's servers, so a refusal at that very moment rules out a later one.
+    const simultaneous = within(SAME_MOMENT_MS);
+    const matches = (simultaneous.length > 0 ? simultaneous : within(toleranceMs)).filter(
+      (refusal) => myid === undefined || refusal.myid === myid,
+    );
     return only([...new Set(matches.map(({ id }) => id))]);
   });
 }
