@@ -58,6 +58,17 @@ table('around an outage, the finding', findingAt, [
     'incident jvm-pause/gc from 10:01:40',
   ],
   [
+    'has no other beside it that was over before it began',
+    {
+      files: ensemble({
+        1: [losesLeader('10:01:00', 'java.io.EOFException'), follows('10:01:02')],
+        2: [losesLeader('10:01:09', 'java.io.EOFException'), follows('10:01:11')],
+      }),
+      time: '10:01:10',
+    },
+    'incident unknown/lost-connection from 10:01:09',
+  ],
+  [
     'is that of the ensemble that has one',
     { files: twoEnsembles(ensemble(), leaderFails), time: '10:02:05' },
     'incident disk/full from 10:02:00',

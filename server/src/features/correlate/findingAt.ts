@@ -292,7 +292,9 @@ const MAX_OTHERS = 5;
 function withOthers(main: FindingAtLine, others: readonly FindingAtLine[]): FindingAtLine {
   const isCoveredClient = ({ listedAs: row }: FindingAtLine): boolean =>
     main.findingType === 'incident' && row?.is === 'incident' && row.began === main.from;
-  const separate = others.filter((other) => !isCoveredClient(other));
+  const wasOver = ({ outages, to, endUnknown }: FindingAtLine): boolean =>
+    main.outages.length > 0 && outages.length > 0 && !endUnknown && to < main.from;
+  const separate = others.filter((other) => !isCoveredClient(other) && !wasOver(other));
   const byTitle = new Map(
     separate.map(({ title, cause }) => [title, { ...cause, words: title, servers: [] }]),
   );
