@@ -1,6 +1,15 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { checkDiagnosis, diagnose, ensemble, type Files, runs } from '../support/diagnosis.ts';
+import {
+  checkDiagnosis,
+  diagnose,
+  ensemble,
+  type Files,
+  follows,
+  runs,
+  serverLog,
+} from '../support/diagnosis.ts';
+import { zooCfg } from '../support/faults.ts';
 
 const EXPIRED = '0x100000a1b2c0001';
 const MOVING = '0x300000a1b2c0001';
@@ -39,6 +48,24 @@ function logsWith(onServer2: readonly string[], onLeader: readonly string[] = []
 
 const causesIn = async (files: Files): Promise<string[]> =>
   (await diagnose(files)).problems.map(({ cause }) => cause.id);
+
+describe('a client that finds its connection closed long after the expiry', () => {
+  it('is not taken for frozen if the leader had lost its server, whose log is missing', async () => {
+    const loses = `10:01:08 ERROR LearnerHandler: Unexpected exception in LearnerHandler: 
+java.net.SocketTimeoutException: Read timed out
+10:01:08 INFO LearnerHandler: Synchronously closing socket to learner 1.`;
+    const files = logsWith([]);
+    const leaderLog = files['zk-3/zookeeper.log']?.replace(/^(?=.*10:05:00)/m, serverLog(3, loses)) ?? '';
+    const lateLog = serverLog(1, follows('10:02:00'), runs('10:05:00'));
+    const causes = await causesIn({
+      ...files,
+      'zk-3/zoo.cfg': zooCfg(),
+      'zk-1/zookeeper.log': lateLog,
+      'zk-3/zookeeper.log': leaderLog,
+    });
+    assert.ok(!causes.includes('client-frozen/late'), causes.join());
+  });
+});
 
 describe('a leader that stalls for less than the timeout', () => {
   const stalled = logsWith([asksFor('10:01:04.500')]);

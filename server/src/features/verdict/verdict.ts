@@ -194,6 +194,9 @@ function stateOf(
   const from = startOf(finding);
   const state = stateDuring({ from, to: Math.max(to, from + 1) }, history);
   if (state?.writes === 'yes' && otherZoneText(clientIn(finding, cluster), from, cluster)) return undefined;
+  // If only answers were missing, the servers may have stalled, and for too short a time to lose their quorum.
+  const mayHaveStalled = isOfClient && suddenFaultOf(cause) === 'link' && cause.certainty === 'possible';
+  if (mayHaveStalled && state?.writes === 'yes') return undefined;
   // What goes on for weeks has little to do with the outages of that time.
   return state?.writes === 'yes' || (isOfClient && !(finding.findingType === 'problem' && finding.unit))
     ? state

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { lacksGcLog, mayRunInJvm } from '../../../advice/clients.ts';
 import { sentences } from '../../../advice/step.ts';
-import type { Cluster } from '../../../facts/cluster.ts';
+import { type Cluster, troublesBetween } from '../../../facts/cluster.ts';
 import { periodBegunBy } from '../../../facts/roles/periods.ts';
 import type { ClientEvent, ClientLog } from '../../../facts/sessions/clientLogs.ts';
 import { findCausingGcPauses, hasClientGcLogAt } from '../../../facts/sessions/clientPauses.ts';
@@ -224,6 +224,15 @@ function freezeBetweenLines(disruption: Disruption, cluster: Cluster): Freeze | 
   };
 }
 
+/** Whether the leader timed out on the client's server at that time. Without that server's log, no outage may show it. */
+function wasServerDropped({ server, from, events: [loss] }: Disruption, { servers }: Cluster): boolean {
+  if (!server || !loss) return false;
+  const span = { from, to: shift(loss.at, server.timeoutMs) };
+  return servers
+    .flatMap((leader) => troublesBetween(leader, span))
+    .some(({ category, learnerId }) => category === 'learner-silence' && learnerId === server.myid);
+}
+
 function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefined {
   const { events, client, timeoutMs } = disruption;
   const [loss, ...later] = events;
@@ -254,7 +263,7 @@ function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefine
   // The checks below do not hold during an outage, because a follower without a leader still answers pings
   // for a while.
   if (findCausingOutages(disruption, cluster).length > 0) return undefined;
-  if (endWhileConnected(disruption)) return undefined;
+  if (endWhileConnected(disruption) || wasServerDropped(disruption, cluster)) return undefined;
   const expiry = expiryOf(disruption);
   if (expiry) {
     // A running client gives up a silent connection well before its session expires.
