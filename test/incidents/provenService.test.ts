@@ -49,6 +49,15 @@ describe('a connection to the leader', () => {
     assert.deepEqual(await availableAt('10:01:50', files), [1, 2, 3]);
     assert.deepEqual(await availableAt('10:01:30', seenByLeader(connects('10:01:20'))), [1, 2, 3]);
   });
+
+  it('is only the earliest time of a return whose sync begins late', async () => {
+    const wordsWith = async (time: string): Promise<string> => {
+      const syncs = `${time} INFO LearnerHandler: Synchronizing with Learner sid: 1 maxCommittedLog=0x100000005 minCommittedLog=0x100000001 lastProcessedZxid=0x100000005 peerLastZxid=0x100000003`;
+      return (await diagnose(seenByLeader(connects('10:01:20'), syncs))).incidents[0]?.words ?? '';
+    };
+    assert.match(await wordsWith('10:01:25'), /at least 20 s/);
+    assert.match(await wordsWith('10:01:20.010'), /rejoined after about 20 s/);
+  });
 });
 
 describe('a follower whose log is quiet', () => {

@@ -75,6 +75,7 @@ export async function inferFromPeers(
       const others = peers.filter((peer) => peer.server !== server);
       const observations = await withSlowJoins(
         await withoutRefusedJoins(observationsOf(server, others), server),
+        server,
       );
       return combineRoles(server, [...observations, ...ownLastLine(server)], others, end);
     }),

@@ -51,7 +51,7 @@ export function periodsFrom(
 class RoleInference {
   readonly periods: InferredPeriod[] = [];
   readonly peerReports = new Map<RolePeriod, PeerReport>();
-  /** The periods that began with a snapshot, and so perhaps long after their connection. */
+  /** The periods that began with a slow sync, and so perhaps long after their connection. */
   readonly slowJoins: InferredPeriod[] = [];
   readonly #witnesses: readonly Server[];
   /** False for an observer, or if the logger of votes is turned off. Only a leader then notices a return. */

@@ -35,7 +35,7 @@ export interface PeerObservation {
   readonly followedFrom?: Instant;
   /** Set if `at` is only the earliest or the latest time at which it can have begun to serve. */
   readonly startBound?: RolePeriod['startBound'];
-  /** True if the leader went on to send a snapshot. No line shows when that ended. */
+  /** True if a slow sync followed. No line shows when that ended. */
   readonly mayStillSync?: boolean;
   /** True if the line may be stale, so that it can confirm a state but not change it. */
   readonly onlyConfirms?: boolean;

@@ -27,14 +27,27 @@ export async function withoutRefusedJoins(
   return observations.filter((observation) => !refused.has(observation));
 }
 
-/** Marks the joins after which the leader sent a snapshot. */
-export async function withSlowJoins(observations: readonly PeerObservation[]): Promise<PeerObservation[]> {
+/** Marks the joins after which the leader sent a snapshot, or was slow even to begin the sync. */
+export async function withSlowJoins(
+  observations: readonly PeerObservation[],
+  server: Server,
+): Promise<PeerObservation[]> {
   const slow = new Set<PeerObservation>();
-  for (const join of observations.filter(isConnection).slice(-MAX_JOINS)) {
-    const span = { from: join.at, to: shift(join.at, SAME_EVENT_MS) };
-    if ((await messagesOf(join.reporter, ['sending-snapshot'], span)).length > 0) slow.add(join);
-  }
+  for (const join of observations.filter(isConnection).slice(-MAX_JOINS))
+    if (await isSlowSync(join, server)) slow.add(join);
   return observations.map((each) => (slow.has(each) ? { ...each, mayStillSync: true } : each));
+}
+
+async function isSlowSync({ at, reporter }: PeerObservation, { myid }: Server): Promise<boolean> {
+  const atOnce = { from: at, to: shift(at, SAME_EVENT_MS) };
+  if ((await messagesOf(reporter, ['sending-snapshot'], atOnce)).length > 0) return true;
+  const joining = {
+    from: shift(at, -SAME_EVENT_MS),
+    to: shift(at, reporter.joinTimeoutMs ?? reporter.timeoutMs),
+  };
+  const syncs = await messagesOf(reporter, ['learner-synchronising'], joining);
+  const sync = syncs.find(({ fields }) => fields['peerMyid'] === myid);
+  return sync !== undefined && sync.at > atOnce.to;
 }
 
 /** Whether an observation is a leader's line that a learner has connected, and not a vote. */
