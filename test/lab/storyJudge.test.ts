@@ -286,6 +286,12 @@ const ROWS: Readonly<Record<string, readonly Row[]>> = {
         members: [...TRUTH.members, { host: 'zk2', seenAt: 58_500, goneAt: 59_000 }],
       },
     ],
+    [
+      'a session that was out of sight until the end',
+      { sessionsExpired: 3 },
+      [],
+      { ...TRUTH, members: [...TRUTH.members, { host: 'zk2', seenAt: 32_000 }] },
+    ],
     ['no count', { sessionsExpired: 0 }, ['absent sessions']],
     ['a session that had no znode', { sessionsExpired: 3 }, [], { ...TRUTH, strays: [40_000] }],
   ],

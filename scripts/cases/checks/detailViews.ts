@@ -32,13 +32,9 @@ const execute = <Answer>(server: MessageConnection, command: string, argument: o
 export async function nodesFaults(server: MessageConnection, list: IncidentsAnswer): Promise<string[]> {
   if (list.ensembles.length > 1 || list.totalOutages !== undefined) return [];
   const { stretches } = (await execute<NodesAnswer>(server, commands.nodes, {})).cluster;
-  // A standalone server has no leaders.
-  if (stretches.length === 0) return [];
-  const notLed = stretches.filter(({ state }) => state !== 'led');
+  const led = stretches.filter(({ state }) => state === 'led');
   const afterFirstLeader = stretches.slice(stretches.findIndex(({ state }) => state === 'led') + 1);
-  const leaderless = notLed.filter(
-    (stretch) => afterFirstLeader.includes(stretch) && stretch.state !== 'unknown',
-  );
+  const leaderless = afterFirstLeader.filter(({ state }) => state !== 'led' && state !== 'unknown');
   // A slow fsync stops writes, and the leader stays.
   const stops = list.incidents.filter(
     ({ noWritesMs, cause, alsoSeen }) =>
@@ -46,9 +42,9 @@ export async function nodesFaults(server: MessageConnection, list: IncidentsAnsw
   );
   return [
     ...stops
-      .filter((incident) => incident.noWritesMs > overlapMs(incident, notLed) + 1)
+      .filter((incident) => incident.noWritesMs + overlapMs(incident, led) > incident.to - incident.from + 1)
       .map(({ title }) => `nodes has a leader while "${title}" has no writes`),
-    ...(notLed.length === stretches.length ? [] : leaderless)
+    ...(led.length === 0 ? [] : leaderless)
       .filter((stretch) => stretch.to - stretch.from - overlapMs(stretch, list.incidents) > MAX_UNLISTED_MS)
       .map(({ title }) => `only nodes has "${title}"`),
   ];

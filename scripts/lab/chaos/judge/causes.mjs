@@ -101,6 +101,10 @@ const earlierEnds = (truth, finding) =>
       ),
   );
 
+/** Correlate names the other findings of a time by their titles, which end with their servers. */
+const serversNamedBy = ({ words = '' }) =>
+  [...words.matchAll(/· server (\d)$/g)].map(([, myid]) => `zk${myid}`);
+
 /** Whether a cause names a bug that its server really hit at that time. */
 const namesDefect = ({ id, servers }, finding, { defects = [] }) =>
   id.startsWith('internal-error/') &&
@@ -128,7 +132,8 @@ export const causes = {
       const fact = `the lab did: ${faults.map(formatFault).join('; ') || 'nothing'}`;
       // A possible cause is an observation with a list of suspects.
       if (certainty !== 'possible' && fitting.length === 0) yield check(false, statement, fact);
-      if (fixedAt !== undefined && fitting.some(({ from, to }) => from < fixedAt && fixedAt + SLACK_MS < to))
+      const own = fitting.filter((fault) => servers.length > 0 || isAt(serversNamedBy(cause), fault));
+      if (fixedAt !== undefined && own.some(({ from, to }) => from < fixedAt && fixedAt + SLACK_MS < to))
         yield check(false, `the fault was fixed by ${formatTime(fixedAt)}`, 'it went on');
     }
   },

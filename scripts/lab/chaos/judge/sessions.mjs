@@ -28,7 +28,11 @@ function mostExpired(span, truth) {
       (overlaps({ from: seenAt, to: goneAt }, reach) ||
         (freeze?.servers.includes(host) && contains(freeze, goneAt))),
   );
-  return gone.length + strays.filter((at) => contains(reach, at)).length;
+  // The lab cannot look while no server answers, so it may have missed the last expiries.
+  const unseen = members.filter(
+    ({ seenAt, goneAt }) => !goneAt && seenAt < Math.min(span.to, truth.end - SLACK_MS),
+  );
+  return gone.length + unseen.length + strays.filter((at) => contains(reach, at)).length;
 }
 
 /** The sessions that surely expired in a span. */
