@@ -7,18 +7,19 @@ import { assertEventually, eventually } from './eventually.mjs';
 
 export const name = 'The timeline and a page follow a changed clock, and survive a reload';
 
-const LOG = 'zk-3/zookeeper.log';
+/** By its name alone, this log does not bring the extension back after a reload. */
+const NAME = 'node.log';
 
 export default async (open) => {
   const folder = createLogFolder();
   try {
     for (const [file, text] of Object.entries(unknownCauseLogs([130]))) {
       fs.mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
-      fs.writeFileSync(path.join(folder, file), text);
+      fs.writeFileSync(path.join(folder, file.replace('zookeeper.log', NAME)), text);
     }
     // A window that was opened on a file restores no editors.
     const workbench = await open({ folder });
-    await workbench.openFile(LOG);
+    await workbench.openFile(`zk-3/${NAME}`);
     await eventually(workbench.incidentCounts, (text) => text.startsWith('1 incident'), 'the incident');
     await timelineFollowsClock(workbench);
     await pageKeepsFinding(workbench);
@@ -48,7 +49,7 @@ async function timelineFollowsClock(workbench) {
   await eventually(span, isInUtc, 'the timeline');
   await workbench.runCommand('View: Move Editor into Next Group');
   await eventually(workbench.visibleEditors, ({ length }) => length === 2, 'the log beside the timeline');
-  await workbench.page.locator('.tab', { hasText: 'zookeeper.log' }).click();
+  await workbench.page.locator('.tab', { hasText: NAME }).click();
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.runCommand('Set the Clock of This Log…');
   await eventually(workbench.pickItems, (items) => items.some(({ description }) => description), 'the zones');
@@ -68,7 +69,7 @@ async function pageKeepsFinding(workbench) {
     (all) => all.some(isIncident),
     'the row',
   );
-  await workbench.page.locator('.tab', { hasText: 'zookeeper.log' }).click();
+  await workbench.page.locator('.tab', { hasText: NAME }).click();
   await workbench.clickTreeRow('Incidents', rows.find(isIncident).label);
   await waitForIncidentPage(workbench, '10:02:');
 
@@ -93,6 +94,7 @@ async function survivesReload(workbench) {
     (text) => text.includes('09:59'),
     'the timeline',
   );
+  await eventually(workbench.incidentCounts, (text) => text.startsWith('1 incident'), 'our icon');
   await workbench.screenshot('views-after-reload');
   await workbench.runCommand('Show Timeline');
   await eventually(workbench.activeTab, (tab) => tab?.name === 'Timeline', 'the same timeline');
