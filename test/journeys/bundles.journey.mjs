@@ -178,8 +178,15 @@ async function checkFirstJump(workbench) {
   assert.equal(places.size, 1, 'the servers stay in their place');
   await workbench.screenshot('traffic-arrived');
   await workbench.press('Enter');
+  // The preview shows that log already, but only Enter gives it the focus.
+  await workbench.page.locator('.monaco-editor.focused[data-uri*="hci-31-57"]').waitFor();
   await eventually(workbench.statusBarText, (text) => text.includes('server 5'), 'the log of server 5');
   await workbench.runCommand('View: Close Editor');
+  await eventually(
+    workbench.visibleEditors,
+    (editors) => editors.length === 1,
+    'the log of the leader alone',
+  );
 }
 
 async function writeFolder(folder) {
