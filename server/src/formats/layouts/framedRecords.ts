@@ -9,8 +9,10 @@ export const hasFrames = ({ lines: [first = ''] }: FileHead): boolean => FRAME_S
 
 /** Removes the frame from a line. Fluent Bit's time and tag become fields, which count if the record has none. */
 export function withoutFrame(line: string): string {
-  const [start, tag, time] = FRAME_START.exec(line) ?? [];
+  const [start, tag, seconds = ''] = FRAME_START.exec(line) ?? [];
   if (start === undefined) return line;
+  // The readers of a journal expect microseconds.
+  const time = seconds.padEnd(17, '0').slice(0, 17);
   const fields = line.slice(start.length, line.lastIndexOf('}'));
   return tag === undefined
     ? `${fields}}`
