@@ -96,6 +96,8 @@ async function openFromWalkthrough(workbench) {
   await step('correlate').click();
   await step('correlate').getByText('Correlate Around This Line').click();
   await eventually(workbench.pickItems, (items) => JSON.stringify(items).includes(TRIGGER), 'the trigger');
+  await eventually(workbench.visibleEditors, ({ length }) => length === 2, 'the preview');
+  await workbench.waitUntilStill();
   await workbench.screenshot('sample-trigger-correlated');
   await workbench.press('Escape');
   await eventually(
