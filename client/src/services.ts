@@ -12,7 +12,6 @@ import type { FindInLog } from './views/findInLog.ts';
 import type { IncidentsView } from './views/incidents/view.ts';
 import type { Follow } from './views/lineUp/follow.ts';
 import type { LineUp } from './views/lineUp/lineUp.ts';
-import type { NodesView } from './views/nodes/view.ts';
 import type { NotedLines } from './views/notedLines.ts';
 import type { IncidentPage } from './views/page/panel.ts';
 import type { Renewals } from './views/renewals.ts';
@@ -26,7 +25,6 @@ export interface Services {
   readonly largeLogs: LargeLogs;
   readonly find: FindInLog;
   readonly bundles: BundleView;
-  readonly nodes: NodesView;
   readonly incidents: IncidentsView;
   readonly renewals: Renewals;
   readonly compact: CompactView;

@@ -101,9 +101,19 @@ it('the name of a nested exception on the line of its record begins a stack trac
 });
 
 describe('a cut export', () => {
-  const starting = RESTARTS.slice(
+  // Server 1 starts 15 s earlier than it did, so that it waits for more than two timeouts.
+  const withEarlyStart = (line: string): string =>
+    line.replace(/(?<=^2026-12-19 18:23:)(?:[12]\d|3[01])/, (second) =>
+      String(Number(second) - 15).padStart(2, '0'),
+    );
+  const starts = eventsOf(
+    serversOf(filesOfRun('incidents/rolling-restart')).map((log) =>
+      log.host === 'zk-1' ? { ...log, lines: log.lines.map(withEarlyStart) } : log,
+    ),
+  );
+  const starting = starts.slice(
     0,
-    RESTARTS.findIndex(({ text }) => /LEADING|FOLLOWING/.test(text)),
+    starts.findIndex(({ text }) => /LEADING|FOLLOWING/.test(text)),
   );
 
   it('says first how many lines it has', async () =>
