@@ -9,9 +9,13 @@ interface Manifest {
   };
 }
 
-/** The commands that do the job of one of VS Code's, and so have its keys. All but the first do that in a slice. */
+/**
+ * The commands that do the job of one of VS Code's, and so have its keys. All but the first do that only in a slice or
+ * in All Logs.
+ */
 const STAND_INS: Readonly<Record<string, RegExp>> = {
   'logLens.toggleWordWrap': /^editor\.action\.toggleWordWrap$/,
+  'logLens.filterAllLogs': /^actions\.find$/,
   'logLens.findInLog': /^actions\.find$/,
   'logLens.findNextInLog': /nextMatchFindAction$/,
   'logLens.findPreviousInLog': /previousMatchFindAction$/,
@@ -45,7 +49,7 @@ describe('Commands', () => {
       const original = STAND_INS[command];
       if (original && command !== 'logLens.toggleWordWrap')
         for (const alternative of when.replace(/\([^()]*\)/, '').split('||'))
-          assert.match(alternative, /logLens\.showsSlice|== '?log-lens-slice/);
+          assert.match(alternative, /logLens\.showsSlice|== '?log-lens-(?:slice|merged)/);
       if (original && !key.includes('cmd'))
         assert.ok(
           others.some((pair) => pair[1] === key && original.test(pair[2] ?? '')),
