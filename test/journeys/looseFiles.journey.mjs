@@ -84,7 +84,13 @@ async function checkCauses(workbench, files, incidents, prefix) {
 
   for (const { id, headline, keyLine, shown, readable } of incidents) {
     const { line } = event(`${id}.readTimedOut`);
-    await workbench.clickText(line, 'ERROR');
+    // The way back from the last incident may still place the cursor.
+    await workbench.waitUntilStill();
+    await assertEventually(async () => {
+      await workbench.clickText(line, 'ERROR');
+      await workbench.waitUntilStill();
+      assert.equal((await workbench.cursorPosition()).line, line);
+    });
     await page.mouse.move(24, 500);
     await workbench.press('Control+Alt+k');
     await assertEventually(async () => {
