@@ -37,9 +37,13 @@ async function findRoot(workbench) {
   await webview.getByRole('heading', { name: 'Summary' }).waitFor();
   const root = webview.getByRole('link', { name: ROOT });
 
-  // The page of an incident has the rows that lead up to it.
+  // The root is too early for the page of an incident, which links to it.
   await webview.locator('h3 a').first().click();
-  await webview.locator('h2:text-is("Before") + table tr', { hasText: ROOT }).waitFor();
+  const more = webview.getByRole('link', { name: 'Look for more unusual lines' });
+  await more.waitFor();
+  assert.equal(await root.count(), 0);
+  await more.click();
+  await root.waitFor();
   await workbench.screenshot('unusual-on-incident');
 
   await workbench.clickTreeRow('Incidents', 'Unusual');
