@@ -2,8 +2,8 @@ import { t } from '#translate';
 import { diagnoseOutage, diagnoseTogether, diagnoseWait } from '../diagnosis/diagnose.ts';
 import { inKubernetes } from '../diagnosis/inKubernetes.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
-import { type Cluster, isServing } from '../facts/cluster.ts';
-import { buildHistory } from '../facts/history/buildHistory.ts';
+import type { Cluster } from '../facts/cluster.ts';
+import { buildHistory, type BuiltHistory } from '../facts/history/buildHistory.ts';
 import { type History, historyOf } from '../facts/history/history.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
 import { noteGaps } from '../facts/gaps/noteGaps.ts';
@@ -13,7 +13,6 @@ import { isWait } from '../facts/outages/joining.ts';
 import { leaderOutageOf } from '../facts/outages/lostConnections.ts';
 import type { ServerOutage } from '../facts/outages/outages.ts';
 import { readCluster, clusterOfRoles } from '../facts/readCluster.ts';
-import { periodsEndingAfter } from '../facts/roles/periods.ts';
 import { withStaticMembership } from '../facts/roles/staticMembership.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
 import { cachedAsync } from '../log/cached.ts';
@@ -94,51 +93,40 @@ export async function findIncidents(
   return search.incidents;
 }
 
-/** With more role changes than this, dating all outages takes too long if only the history is needed. */
-const MANY_PERIODS = 500;
-
 /** Finds the history of a snapshot. While large logs are being read, it has only the roles known so far. */
-export async function findHistory(snapshot: Snapshot, control: TaskControl): Promise<History> {
-  const ensemble = await snapshot.ensemble(control.signal);
-  if (ensemble.partlyReadLogs.length > 0) return historyOf(clusterOfRoles(ensemble));
-  return ensemble.members.some(({ periods }) => periods.length > MANY_PERIODS) && !incidentsIfReady(snapshot)
-    ? historyOfLeaders(ensemble, snapshot)
-    : (await findIncidents(snapshot, control)).history;
+export async function findHistory(snapshot: Snapshot, { signal }: TaskControl): Promise<History> {
+  const known = await snapshot.ensemble(signal);
+  if (known.partlyReadLogs.length > 0) return historyOf(clusterOfRoles(known));
+  await readServerLogs(snapshot);
+  const { latest } = await stateOf(await snapshot.ensemble(signal), snapshot);
+  signal?.throwIfAborted();
+  return latest.history;
 }
-
-/** Dates only the outages that may have cost the leader or the quorum, which a lone follower's does not. */
-const historyOfLeaders = cachedAsync(async (ensemble: Ensemble, snapshot: Snapshot): Promise<History> => {
-  const cluster = await clusterOf(ensemble, snapshot);
-  const { outages } = await findAllOutages(cluster);
-  const relevant = outages.filter(
-    ({ server, lostRole, stall, from, to }) =>
-      lostRole.role === 'leading' ||
-      lostRole.role === 'unknown' ||
-      stall !== undefined ||
-      cluster.members.some(
-        (other) =>
-          other !== server &&
-          !periodsEndingAfter(other, from - OUTAGE_MARGIN_MS, to + OUTAGE_MARGIN_MS).every(isServing),
-      ),
-  );
-  return (await buildHistory(relevant.slice(-MAX_OUTAGES), outages, cluster)).history;
-});
 
 /** Returns the incidents of a snapshot if they have been found already. */
 export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefined =>
   searches.get(snapshot)?.incidents;
 
-const clusterOf = async (ensemble: Ensemble, snapshot: Snapshot): Promise<Cluster> =>
-  withStaticMembership(await readCluster(ensemble, await snapshot.datedLogs(), snapshot));
-
 /** Builds the servers and their roles, which {@link findIncidents} goes on to diagnose. */
-export const clusterToDiagnose = cachedAsync(clusterOf);
+export const clusterToDiagnose = cachedAsync(
+  async (ensemble: Ensemble, snapshot: Snapshot): Promise<Cluster> =>
+    withStaticMembership(await readCluster(ensemble, await snapshot.datedLogs(), snapshot)),
+);
 
-async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
+const WHOLE_TIME: Span = { from: -Infinity, to: Infinity };
+
+/** Finds all outages and builds the history, for which no rule is asked. */
+const stateOf = cachedAsync(async (ensemble: Ensemble, snapshot: Snapshot) => {
   const cluster = await clusterToDiagnose(ensemble, snapshot);
   for (const note of await skippedFileNotes(snapshot)) cluster.omissions.add(note);
   const { outages, notes } = await findAllOutages(cluster);
   await noteGaps(cluster, outages);
+  const latest = await buildHistory(selectOutages(WHOLE_TIME, outages).selected, outages, cluster);
+  return { cluster, outages, notes, latest };
+});
+
+async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
+  const { cluster, outages, notes, latest } = await stateOf(ensemble, snapshot);
   /** The cached result for the most recently requested span. */
   let lastSpanResult: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
   const analyseSpan = async (requestedSpan: Span): Promise<ClusterIncidents> => {
@@ -148,7 +136,8 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
       count,
       count - omitted.length,
     );
-    const { losses, ...analysed } = await analyse(selected, outages, cluster);
+    const built = requestedSpan === WHOLE_TIME ? latest : await buildHistory(selected, outages, cluster);
+    const { losses, ...analysed } = await analyse(built, cluster);
     return {
       ...analysed,
       expiryIncidents: await findExpiredSessions(cluster, losses, snapshot),
@@ -166,7 +155,7 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
     if (lastSpanResult?.key !== key) lastSpanResult = { key, result: analyseSpan({ from, to }) };
     return lastSpanResult.result;
   }
-  const unrestricted = await analyseSpan({ from: -Infinity, to: Infinity });
+  const unrestricted = await analyseSpan(WHOLE_TIME);
   return unrestricted;
 }
 
@@ -192,14 +181,12 @@ function selectOutages(
   return { selected, omitted, count: inside.length };
 }
 
-/** Diagnoses and groups the `selected` outages. The others count only for the history. */
+/** Diagnoses and groups the outages that a history has dated. */
 async function analyse(
-  selected: readonly ServerOutage[],
-  all: readonly ServerOutage[],
+  { history, outages }: BuiltHistory,
   cluster: Cluster,
 ): Promise<Pick<ClusterIncidents, 'history' | 'serverIncidents'> & { losses: readonly GroupedIncident[] }> {
   const yielder = new Yielder();
-  const { history, outages } = await buildHistory(selected, all, cluster);
   const diagnosed: DiagnosedOutage[] = [];
   for (const { outage, stoppedAt } of outages) {
     const result = await (isWait(outage) ? diagnoseWait(outage, cluster) : diagnoseOutage(outage, cluster));

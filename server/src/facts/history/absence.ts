@@ -1,6 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import type { Cluster } from '../cluster.ts';
+import { type Cluster, timeoutAt } from '../cluster.ts';
 import { type ServerOutage, peerReportOf } from '../outages/outages.ts';
 import { lostSightAt, periodBegunBy, periodsBegunIn } from '../roles/periods.ts';
 import { lastHeardByWitness, witnessAfter } from '../roles/witnesses.ts';
@@ -82,6 +82,12 @@ export const mayNotHaveBegun = (absence: Absence | undefined, at: number): boole
   absence !== undefined &&
   at < absence.certain.from &&
   absence.certain.from - absence.from > STATE_TOLERANCE_MS;
+
+/** From when a learner whose loss a peer reported late may have been waiting in vain for its leader. */
+export function mayTimeOutFrom({ outage, from }: Absence): number {
+  const isLateReport = outage.lostRole.role !== 'leading' && isReportedLate(outage);
+  return isLateReport ? from - timeoutAt(outage.server, from) : Infinity;
+}
 
 /** When the first line about an outage was logged. */
 export const noticedAt = (outage: ServerOutage): number =>

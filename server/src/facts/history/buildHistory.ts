@@ -7,7 +7,7 @@ import { failuresIn, type ServerOutage } from '../outages/outages.ts';
 import { quorumsOf } from '../quorum.ts';
 import { hasTransactions, writersIn } from '../storage/writes.ts';
 import { faultOf } from './faults.ts';
-import { History, runsWhere } from './history.ts';
+import { History, publishHistory, runsWhere } from './history.ts';
 import { wasReadOnResume } from './lateNotice.ts';
 import { whileMember } from './memberOutages.ts';
 import { withServiceStops } from './serviceStops.ts';
@@ -19,6 +19,11 @@ export interface DatedOutage {
   readonly stoppedAt: Instant;
 }
 
+export interface BuiltHistory {
+  readonly history: History;
+  readonly outages: readonly DatedOutage[];
+}
+
 /**
  * Builds the history from all outages, before any rule is asked. Only the `selected` ones are dated by pauses and
  * timeouts, because that reads the logs. They are returned newest first.
@@ -27,7 +32,7 @@ export async function buildHistory(
   selected: readonly ServerOutage[],
   all: readonly ServerOutage[],
   cluster: Cluster,
-): Promise<{ history: History; outages: DatedOutage[] }> {
+): Promise<BuiltHistory> {
   // The newest come first, because some evidence is read only for a limited number of outages.
   const newestFirst = selected.toSorted((a, b) => a.from - b.from).reverse();
   const logged = await mapConcurrently(newestFirst, 1, async (outage) =>
@@ -49,11 +54,13 @@ export async function buildHistory(
       .map((outage) => ({ ...outage, from: outage.stoppedAt })),
     ...logged.filter((outage) => isProvenWait(outage, cluster)),
   ];
-  const history = new History(cluster, absences);
-  const written = await spansWithWrites(history);
+  const fromServerLogs = new History(cluster, absences);
+  const written = await spansWithWrites(fromServerLogs);
+  const history = written.length > 0 ? new History(cluster, absences, written) : fromServerLogs;
+  publishHistory(history);
   const stopTimes = new Map(stops.map(({ outage, stoppedAt }) => [outage, stoppedAt]));
   return {
-    history: written.length > 0 ? new History(cluster, absences, written) : history,
+    history,
     outages: logged.map((outage) => ({ outage, stoppedAt: stopTimes.get(outage) ?? outage.from })),
   };
 }

@@ -3,7 +3,7 @@
 //
 // There was a quorum only while a log shows a leader or a serving follower. There was none only if the
 // servers that are known to be out leave too few, or still wait for a lost leader. In the last timeout before a
-// leader steps down, a quorum must be seen serving if a server is out.
+// leader steps down or a follower without a log leaves, a quorum must be seen serving if a server is out.
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Span, instant } from '../../log/instant.ts';
@@ -18,7 +18,7 @@ import { type ServerOutage, outagesOf, withUnknownEnd, withoutFinalShutdown } fr
 import { isQuorum, lacksQuorumWithout, quorumsOf } from '../quorum.ts';
 import { leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
 import { periodsInRole } from '../roles/periods.ts';
-import { type Absence, absenceOf } from './absence.ts';
+import { type Absence, absenceOf, mayTimeOutFrom } from './absence.ts';
 import { STATE_TOLERANCE_MS } from './coverage.ts';
 import {
   earliestElection,
@@ -149,7 +149,7 @@ export class History {
       );
     const mayLackQuorum =
       leader?.period !== undefined &&
-      at >= quorumProvenUntil(leader.server, leader.period) &&
+      (at >= quorumProvenUntil(leader.server, leader.period) || mayOneBeTimingOut(states, at)) &&
       states.some(({ serving, absence }) => serving === 'no' && absence) &&
       !isQuorum(
         states.filter((state) => isSeenServing(state, leader)).map(({ server }) => server),
@@ -199,7 +199,8 @@ export class History {
     const phases = this.#findPhases();
     const proven = runsWhere(
       phases,
-      ({ quorum, witness }) => quorum !== 'yes' && witness !== undefined,
+      ({ quorum, witness, states, from }) =>
+        quorum !== 'yes' && witness !== undefined && !mayOneBeTimingOut(states, from),
     ).flatMap((run): Span[] => {
       const term = run.phases.at(-1)?.witness?.period;
       const goesOn = this.at(run.to).states.some(
@@ -267,6 +268,10 @@ const hasOnlySilentWitnesses = (states: readonly State[], at: number): boolean =
   states.some(({ serving, nextAbsence }) => serving === 'unknown' && isSilentAt(nextAbsence?.outage, at)) &&
   !states.some(({ serving, isLogged }) => serving === 'yes' && isLogged);
 
+/** Whether a learner that is not yet out may already be waiting in vain for its leader. */
+const mayOneBeTimingOut = (states: readonly State[], at: number): boolean =>
+  states.some(({ absence, nextAbsence }) => !absence && nextAbsence && at >= mayTimeOutFrom(nextAbsence));
+
 /** Whether a server served, and was not about to leave this leader at an unknown time. */
 const isSeenServing = ({ serving, nextAbsence }: State, { period }: State): boolean =>
   serving === 'yes' && !(nextAbsence?.start === 'latest' && nextAbsence.from <= (period?.to ?? Infinity));
@@ -330,10 +335,21 @@ export const outagesIn = cached((cluster: Cluster): { outages: ServerOutage[]; s
   };
 });
 
-/** The history from the roles alone, which reads no log. Its outages begin when they were noticed. */
-export const historyOf = cached(
+const builtHistories = new WeakMap<Cluster, History>();
+
+/** Makes a history the one of its cluster. A later one, which dates the outages of an earlier span, does not replace it. */
+export function publishHistory(history: History): void {
+  if (!builtHistories.has(history.cluster)) builtHistories.set(history.cluster, history);
+}
+
+/** Reads no log, so its outages begin when they were noticed. */
+const provisionalHistoryOf = cached(
   (cluster: Cluster): History => new History(cluster, outagesIn(cluster).outages),
 );
+
+/** The history of a cluster. It is provisional until `buildHistory` has read the logs, which precedes every rule. */
+export const historyOf = (cluster: Cluster): History =>
+  builtHistories.get(cluster) ?? provisionalHistoryOf(cluster);
 
 /** The state of a server when the logs end, or just before the whole ensemble was shut down. */
 export function finalStateOf(server: Server, cluster: Cluster): State | undefined {

@@ -17,7 +17,7 @@ import { peerReportOf } from '../outages/outages.ts';
 import type { FollowedTerm } from '../roles/followedLeaders.ts';
 import { differ, processIn } from '../roles/inferredRoles.ts';
 import { periodBegunBy, periodsInRole } from '../roles/periods.ts';
-import { type Absence, mayNotHaveBegun, noticedAt } from './absence.ts';
+import { type Absence, mayNotHaveBegun, mayTimeOutFrom, noticedAt } from './absence.ts';
 import { STATE_TOLERANCE_MS } from './coverage.ts';
 
 /** The state of one server at one moment. */
@@ -99,6 +99,7 @@ export class ServerHistory {
         this.#terms.get(outage.lostRole)?.silentSince ?? from,
         outage.pause?.to ?? to,
         earliestElection(absence),
+        mayTimeOutFrom(absence),
       );
     }
     return times;

@@ -13,7 +13,7 @@ import { keepNewest } from '../omissions.ts';
 import { impliedLeaderships } from '../roles/impliedLeader.ts';
 import { isGap, lostSightAt } from '../roles/periods.ts';
 import { failedJoins, failedStarts, lastFailure } from './failedStarts.ts';
-import { isFirstElection } from './firstElection.ts';
+import { isFirstElection, waitedMs } from './firstElection.ts';
 import { failuresIn, outagesOf, type ServerOutage } from './outages.ts';
 import { MAX_NORMAL_STARTUP_MS, statedOutages } from './statedOutages.ts';
 
@@ -186,12 +186,6 @@ async function withLeaderships(
     ...leaderships.map(({ firstWrite }) => firstWrite),
   ].sort((a, b) => a.at - b.at);
 }
-
-/**
- * Estimates how long an election has lasted. Its timeout doubles each time, so the total is about the logged
- * timeout.
- */
-const waitedMs = ({ text }: Message): number => Number(/^Notification time out: (\d+)/.exec(text)?.[1] ?? 0);
 
 /** Only this many of a server's latest waits are analysed. */
 const MAX_WAITS = 100;

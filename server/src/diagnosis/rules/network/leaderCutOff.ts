@@ -5,6 +5,7 @@ import { type Cluster, isVoter, type Server, troublesBetween } from '../../../fa
 import { runsInKubernetes } from '../../../facts/kubernetes/pods.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { findSides, type Sides } from '../../../facts/links/sides.ts';
+import { clearsNetwork, trafficOf } from '../../../facts/links/traffic/traffic.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/outages/outages.ts';
@@ -64,7 +65,9 @@ export const leaderCutOff: Rule = {
     const firstAt = cutOff[0].from;
     // A leader in a pod may be throttled, so the timeouts of its followers alone show no cut.
     const mayBeThrottled = runsInKubernetes(cluster);
+    const delivered = await withDeliveredTraffic(outages, cluster);
     const timedOut = outages
+      .filter((outage) => !delivered.includes(outage))
       .filter((outage) => isVoter(outage.server) && hasTimedOut(outage, leader.server, firstAt, cluster))
       .filter((outage) => !mayBeThrottled || peerReportOf(outage) !== undefined);
     const lost = new Set([
@@ -72,7 +75,7 @@ export const leaderCutOff: Rule = {
       ...timedOutAround(
         cutOff[0].from,
         leader.server,
-        outages.map(({ server }) => server),
+        outages.filter((outage) => !delivered.includes(outage)).map(({ server }) => server),
       ),
     ]);
     if (!isQuorum([...lost], cutOff[0].from, cluster)) return undefined;
@@ -115,6 +118,19 @@ export const leaderCutOff: Rule = {
     return sides ? withSides(finding, sides, outages, provenCause) : finding;
   },
 };
+
+/** Finds the followers whose packets the network carried in both directions. Their timeouts show no cut. */
+async function withDeliveredTraffic(
+  outages: readonly DiagnosedOutage[],
+  cluster: Cluster,
+): Promise<DiagnosedOutage[]> {
+  const delivered: DiagnosedOutage[] = [];
+  for (const outage of outages) {
+    const traffic = await trafficOf(outage, cluster);
+    if (traffic && clearsNetwork(traffic.directions)) delivered.push(outage);
+  }
+  return delivered;
+}
 
 /** Whether a follower timed out on a leader at about one time, or was dropped for a timeout and has no log. */
 function hasTimedOut(outage: DiagnosedOutage, leader: Server, at: Instant, cluster: Cluster): boolean {

@@ -272,7 +272,13 @@ function findFreeze(disruption: Disruption, cluster: Cluster): Freeze | undefine
     const silentFrom = expiry.at - (timeoutMs ?? 0) / 2;
     const hasRun =
       client && eventsBetween(client, silentFrom, Math.min(expiry.at, loss.at - withinMs)).length > 0;
-    return hasRun ? undefined : { certainty: 'likely', line: loss };
+    // So does a timeout of another of its sessions, which also suggests that its server was silent.
+    const hasTimedOut =
+      client &&
+      eventsBetween(client, expiry.at - (timeoutMs ?? 0), loss.at - withinMs).some(
+        ({ kind }) => kind === 'read-timeout',
+      );
+    return hasRun || hasTimedOut ? undefined : { certainty: 'likely', line: loss };
   }
   const expired = later.find(({ kind }) => kind === 'expired');
   const isAtOnce =

@@ -7,6 +7,7 @@ import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
+import { MAX_NORMAL_STARTUP_MS } from '../../../../facts/outages/statedOutages.ts';
 import { lastAddressIn, showAddress } from '../../../../facts/peers/addresses.ts';
 import { blockingDials, peersOf } from '../../../../facts/peers/dials.ts';
 import {
@@ -17,7 +18,7 @@ import {
   elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
-import { periodBegunBy } from '../../../../facts/roles/periods.ts';
+import { periodsInRole } from '../../../../facts/roles/periods.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findingParts.ts';
@@ -115,7 +116,7 @@ export const peersRefuse: ExcerptRule = {
 };
 
 /**
- * Drops the failed attempts to connect to a peer that was starting, and those before the last time that either server
+ * Drops the failed attempts to connect to a peer that was starting or about to, and those before the last time that either server
  * found a leader. At level WARN, that shows only as the zxid warning about the first proposal.
  */
 async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cluster): Promise<Message[]> {
@@ -131,7 +132,13 @@ async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cl
     return joined !== undefined && joined >= at;
   };
   const wasStarting = (dial: Message): boolean =>
-    servers.some((peer) => peer.myid === peerIdOf(dial) && periodBegunBy(peer, dial.at)?.role === 'starting');
+    servers.some(
+      (peer) =>
+        peer.myid === peerIdOf(dial) &&
+        periodsInRole(peer, 'starting').some(
+          ({ from, to }) => from - MAX_NORMAL_STARTUP_MS <= dial.at && dial.at <= to,
+        ),
+    );
   return dials.filter(
     (dial) =>
       !joinsFrom(dial.server.myid, dial.at) && !joinsFrom(peerIdOf(dial), dial.at) && !wasStarting(dial),
