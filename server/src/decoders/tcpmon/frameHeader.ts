@@ -1,4 +1,4 @@
-import { isPlausibleSecond } from './framePrinter.ts';
+import { isPlausibleSecond } from './frameItems.ts';
 import type { FrameKind } from './frameParts.ts';
 
 /** The size of the magic number and the length before each body. */

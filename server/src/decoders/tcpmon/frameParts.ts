@@ -25,35 +25,25 @@ export class FrameParts {
   readonly bytes: number[] = [];
   #filledBefore = PRINTED_BLOCK_BYTES;
   /** The number of bytes in the current block. */
-  filled = PRINTED_BLOCK_BYTES;
+  #filled = PRINTED_BLOCK_BYTES;
 
   /** Begins a frame after the last one that was {@link commitFrame | committed}. */
   beginFrame(): void {
     this.offsets.length = this.lines.length = this.bytes.length = 0;
-    this.filled = this.#filledBefore;
+    this.#filled = this.#filledBefore;
   }
 
   /** Counts the frame as part of the text. A damaged frame is never committed. */
   commitFrame(): void {
-    this.#filledBefore = this.filled;
+    this.#filledBefore = this.#filled;
   }
 
   addItem(offset: number, { lines, bytes }: TextSize): void {
+    const isBlockFull = this.#filled >= PRINTED_BLOCK_BYTES;
+    if (isBlockFull || this.offsets.length === 0) this.offsets.push(offset);
     const last = this.offsets.length - 1;
-    if (last < 0 || this.filled >= PRINTED_BLOCK_BYTES) {
-      this.addPart(offset, lines, bytes);
-      return;
-    }
     this.lines[last] = (this.lines[last] ?? 0) + lines;
     this.bytes[last] = (this.bytes[last] ?? 0) + bytes;
-    this.filled += bytes;
-  }
-
-  /** Adds items that all print to the same block. */
-  addPart(offset: number, lines: number, bytes: number): void {
-    this.offsets.push(offset);
-    this.lines.push(lines);
-    this.bytes.push(bytes);
-    this.filled = (this.filled >= PRINTED_BLOCK_BYTES ? 0 : this.filled) + bytes;
+    this.#filled = (isBlockFull ? 0 : this.#filled) + bytes;
   }
 }

@@ -2,160 +2,37 @@ import { SECOND_MS } from '../../protocol/units.ts';
 import type { Yielder } from '../../reading/yielder.ts';
 import type { ChangeLines } from './changeLines.ts';
 import { HostPrinter, InterfacePrinter } from './counterPrinters.ts';
+import { ITEM_TAG, readItems } from './frameItems.ts';
 import type { FrameKind, FrameParts, MeasuredFrame } from './frameParts.ts';
-import type { ItemPrinter, TextSize } from './itemPrinter.ts';
-import { MeasureKernel, ROW_WORDS } from './measureKernel.ts';
-import { LENGTH_DELIMITED, MalformedError, ProtobufReader, tagOf, VARINT } from './protobufReader.ts';
+import type { ItemPrinter } from './itemPrinter.ts';
+import { ProtobufReader } from './protobufReader.ts';
 import { SocketPrinter } from './socketPrinter.ts';
-import { bytesOf, escapeControls } from './tags.ts';
+import { bytesOf } from './tags.ts';
 import type { TextBuffer } from './textBuffer.ts';
 
-/** The range of valid timestamps. The export writes ten digits, which cover 2001-09-09 to 2286-11-20. */
-const FIRST_SECOND = 1_000_000_000;
-const LAST_SECOND = 9_999_999_999;
 /** The bytes that end each line: a space, ten digits and a line feed. */
 const SUFFIX_BYTES = 12;
-const SECOND_TAG = tagOf(1, VARINT);
-const ITEM_TAG = tagOf(3, LENGTH_DELIMITED);
 
-export const isPlausibleSecond = (second: number): boolean => second >= FIRST_SECOND && second <= LAST_SECOND;
-
-/**
- * Prints the frames of one host as tcpmon exports them, or measures that text without printing it. A frame is
- * a `Metric` of tcpmon's proto/tcpmon.proto. Its `kind` is 1 for sockets, 2 for interfaces and 3 for the
- * host.
- */
+/** Prints the frames of one host as tcpmon exports them, or measures that text without printing it. */
 export class FramePrinter {
   readonly #printers: Readonly<Record<FrameKind, ItemPrinter>>;
-  readonly #hostTag: Uint8Array;
-  /** The text size of a host, and of an unnamed interface, when all counters are 0. */
-  readonly #emptyHost: TextSize;
-  readonly #emptyInterface: TextSize;
-  #kernel: MeasureKernel | undefined;
 
   constructor(hostname: string) {
-    this.#hostTag = bytesOf(`,Hostname=${escapeControls(hostname)}`);
-    const hosts = new HostPrinter(hostname);
-    const interfaces = new InterfacePrinter(hostname);
-    this.#emptyHost = hosts.measure(new ProtobufReader(new Uint8Array()), 0, SUFFIX_BYTES);
-    this.#emptyInterface = interfaces.measure(new ProtobufReader(new Uint8Array()), 0, SUFFIX_BYTES);
-    this.#printers = { 1: new SocketPrinter(hostname), 2: interfaces, 3: hosts };
+    this.#printers = {
+      1: new SocketPrinter(hostname),
+      2: new InterfacePrinter(hostname),
+      3: new HostPrinter(hostname),
+    };
   }
 
-  /** Returns a WebAssembly buffer from which frames are measured without a copy. Invalidates the last one. */
-  inputBuffer(bytes: number): Uint8Array {
-    return this.#loadedKernel.inputBuffer(bytes);
-  }
-
-  /**
-   * Measures frames with the WebAssembly fast path, up to the first that it cannot handle. Returns the number
-   * of bytes consumed.
-   */
-  measureOrdinary(
-    bytes: Uint8Array,
-    parts: FrameParts,
-    visit: (body: number, measured: MeasuredFrame) => void,
-  ): number {
-    return this.#loadedKernel.measureFrames(bytes, parts, visit);
-  }
-
-  get #loadedKernel(): MeasureKernel {
-    if (!this.#kernel) {
-      this.#kernel = new MeasureKernel(this.#hostTag.length, SUFFIX_BYTES);
-      this.#kernel.setEmptySizes(this.#emptyHost, this.#emptyInterface);
-    }
-    return this.#kernel;
-  }
-
-  /**
-   * Checks every field of a frame's body, and measures its items into `parts`. Rejects with {@link
-   * MalformedError} when the body is damaged, or with the signal's reason.
-   */
+  /** Checks every field of a frame's body, and measures its items into `parts`. Rejects as {@link readItems}. */
   async measure(body: Uint8Array, parts: FrameParts, yielder: Yielder): Promise<MeasuredFrame> {
-    try {
-      const reader = new ProtobufReader(body);
-      const { kind, start, end } = contentOf(reader);
-      const second =
-        (kind === 1 ? await this.#measureSockets(reader, start, end, parts, yielder) : undefined) ??
-        (kind === 3 ? this.#measureHost(body, start, end, parts) : undefined) ??
-        (await this.#measureItems(reader, kind, start, end, parts, yielder));
-      if (!isPlausibleSecond(second)) throw new MalformedError('it has no time');
-      return { kind, second, start: parts.offsets[0] ?? end, end };
-    } catch (error) {
-      yielder.throwIfAborted();
-      // The errors of the protobuf runtime have no class of their own.
-      throw error instanceof MalformedError ? error : new MalformedError('it is no message of tcpmon');
-    }
-  }
-
-  /**
-   * Measures a frame of sockets and returns its second; undefined when the kernel cannot read the frame's own
-   * fields.
-   */
-  async #measureSockets(
-    reader: ProtobufReader,
-    start: number,
-    end: number,
-    parts: FrameParts,
-    yielder: Yielder,
-  ): Promise<number | undefined> {
-    const kernel = this.#loadedKernel;
     parts.beginFrame();
-    for (let from = start; from < end;) {
-      const count = kernel.measureSockets(reader.body, from, end, parts.filled, from > start);
-      if (count < 0) return undefined;
-      const { rows } = kernel;
-      for (let row = 0; row < count * ROW_WORDS; row += ROW_WORDS)
-        parts.addPart(from + (rows[row] ?? 0), rows[row + 1] ?? 0, rows[row + 2] ?? 0);
-      from = kernel.stoppedAt;
-      if (kernel.stoppedAtUnusualSocket) {
-        reader.pos = from;
-        reader.uint32();
-        parts.addItem(from, this.#printers[1].measure(reader, reader.nestedEnd(end), SUFFIX_BYTES));
-        from = reader.pos;
-      }
-      await yielder.yieldIfDue();
-    }
-    return kernel.second;
-  }
-
-  /** Measures a frame of a host and returns its second; undefined when the kernel cannot. */
-  #measureHost(body: Uint8Array, start: number, end: number, parts: FrameParts): number | undefined {
-    const extraBytes = this.#loadedKernel.measureHost(body, start, end);
-    if (extraBytes < 0) return undefined;
-    const { lines, bytes } = this.#emptyHost;
-    parts.beginFrame();
-    parts.addItem(start, { lines, bytes: bytes + extraBytes });
-    return this.#loadedKernel.second;
-  }
-
-  async #measureItems(
-    reader: ProtobufReader,
-    kind: FrameKind,
-    start: number,
-    end: number,
-    parts: FrameParts,
-    yielder: Yielder,
-  ): Promise<number> {
-    const printer = this.#printers[kind];
-    parts.beginFrame();
-    reader.pos = start;
-    let second = 0;
-    for (let items = 0; reader.pos < end;) {
-      const offset = reader.pos;
-      const tag = reader.uint32();
-      if (tag === SECOND_TAG) second = Number(reader.int64AsBigInt());
-      else if (tag === ITEM_TAG && kind !== 3) {
-        parts.addItem(offset, printer.measure(reader, reader.nestedEnd(end), SUFFIX_BYTES));
-        if ((++items & 255) === 0) await yielder.yieldIfDue();
-      } else reader.skipField(tag, end);
-    }
-    reader.checkEnd(end);
-    if (kind === 3) {
-      reader.pos = start;
-      parts.addItem(start, printer.measure(reader, end, SUFFIX_BYTES));
-    }
-    return second;
+    const { kind, second, end } = await readItems(body, yielder, (reader, itemEnd, itemKind, offset) => {
+      parts.addItem(offset, this.#printers[itemKind].measure(reader, itemEnd, SUFFIX_BYTES));
+    });
+    parts.commitFrame();
+    return { kind, second, start: parts.offsets[0] ?? end, end };
   }
 
   /**
@@ -212,24 +89,4 @@ async function eachItem(
     else reader.skipField(tag, reader.len);
     if ((items & 15) === 0) await yielder.yieldIfDue();
   }
-}
-
-/**
- * Finds the content field of a Metric, and returns its kind and its position in the body. If there are
- * several, the last one counts.
- */
-function contentOf(reader: ProtobufReader): { kind: FrameKind; start: number; end: number } {
-  let content: { kind: FrameKind; start: number; end: number } | undefined;
-  while (reader.pos < reader.len) {
-    const tag = reader.uint32();
-    const field = tag >>> 3;
-    if ((tag & 7) === LENGTH_DELIMITED && field >= 1 && field <= 3) {
-      const end = reader.nestedEnd(reader.len);
-      content = { kind: field as FrameKind, start: reader.pos, end };
-      reader.pos = end;
-    } else reader.skipField(tag, reader.len);
-  }
-  reader.checkEnd(reader.len);
-  if (!content) throw new MalformedError('it holds nothing');
-  return content;
 }

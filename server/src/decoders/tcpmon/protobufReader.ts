@@ -47,7 +47,9 @@ export class ProtobufReader extends BinaryReader {
     const wireType = WIRE_TYPES[tag & 7];
     if (wireType === undefined || tag >>> 3 === 0)
       throw new MalformedError('a field of it has no number or type');
-    this.skip(wireType, tag >>> 3);
+    // The library's `skip` makes a view of each value, which takes longer than skipping a number.
+    if (wireType === WireType.Varint) this.pos = endOfVarint(this.body, this.pos);
+    else this.skip(wireType, tag >>> 3);
     if (this.pos > end) throw new MalformedError('a part of it is longer than the whole');
   }
 
@@ -72,6 +74,12 @@ export class ProtobufReader extends BinaryReader {
     return -1;
   }
 
+  /** Reads an int64, which is rounded beyond 2^53. */
+  int64AsNumber(): number {
+    const value = this.smallVarint();
+    return value < 0 ? Number(this.int64()) : value;
+  }
+
   uint64AsBigInt(): bigint {
     return BigInt(this.uint64());
   }
@@ -79,4 +87,10 @@ export class ProtobufReader extends BinaryReader {
   int64AsBigInt(): bigint {
     return BigInt(this.int64());
   }
+}
+
+export function endOfVarint(body: Uint8Array, start: number): number {
+  let last = start;
+  while ((body[last] ?? 0) >= 0x80) last++;
+  return last + 1;
 }

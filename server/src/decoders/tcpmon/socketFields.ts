@@ -67,7 +67,7 @@ export const STATES: readonly string[] = (
 /** The printed size of a state: its name, or its number if it has no name, in quotes. */
 export const stateLength = (state: number): number => (STATES[state] ?? String(state)).length + 2;
 
-/** Kinds of a socket's fields; server/kernel/measure.ts uses the same numbers. */
+/** Kinds of a socket's fields. */
 export const FieldKind = {
   unknown: 0,
   uint32: 1,

@@ -11,17 +11,23 @@ import {
   type SocketField,
   stateLength,
   STATES,
+  type ValueType,
 } from './socketFields.ts';
 import { bytesOf, escapeControls, Tags } from './tags.ts';
 import { bigLength, fixedLength, integerLength, type TextBuffer } from './textBuffer.ts';
 
-const INT64_SLOTS = SOCKET_FIELDS.filter(({ type }) => type === 'int64').map(({ slot }) => slot);
+const slotsOf = (...types: readonly ValueType[]): number[] =>
+  SOCKET_FIELDS.filter(({ type }) => types.includes(type)).map(({ slot }) => slot);
+const INTEGER_SLOTS = slotsOf('uint32', 'flag');
+const INT64_SLOTS = slotsOf('int64');
+const FIXED_SLOTS = slotsOf('fixed');
+const STATE_SLOT = 3;
 const SEND_QUEUE_SLOT = 5;
 
 /** The text before each value of a socket: ` State=`. */
 const LABELS = SOCKET_FIELDS.map(({ name }) => bytesOf(` ${name}=`));
 /** The total size of all labels. */
-export const LABEL_BYTES = LABELS.reduce((sum, { length }) => sum + length, 0);
+const LABEL_BYTES = LABELS.reduce((sum, { length }) => sum + length, 0);
 const STATE_BYTES = STATES.map((name) => bytesOf(`"${name}"`));
 
 /**
@@ -31,8 +37,9 @@ const STATE_BYTES = STATES.map((name) => bytesOf(`"${name}"`));
 export class SocketPrinter implements ItemPrinter {
   readonly #host: Uint8Array;
   readonly #tags = new Tags();
+  /** The values by slot. For an int64, -1 means that it is too large for a double, and is in {@link #bigValues}. */
   readonly #numbers = new Float64Array(SLOT_COUNT);
-  readonly #int64: bigint[] = new Array<bigint>(SLOT_COUNT).fill(0n);
+  readonly #bigValues = new Map<number, bigint>();
   /** The text of each timer; those after {@link #timerCount} are kept for reuse. */
   readonly #timers: Tags[] = [];
   #timerCount = 0;
@@ -45,15 +52,21 @@ export class SocketPrinter implements ItemPrinter {
   measure(reader: ProtobufReader, end: number, suffixBytes: number): TextSize {
     this.#read(reader, end);
     const lines = SOCKET_FIELDS.length + this.#timerCount;
-    let bytes = lines * (this.#tags.length + suffixBytes) + LABEL_BYTES;
+    let bytes =
+      lines * (this.#tags.length + this.#host.length + this.#processes.length + suffixBytes) + LABEL_BYTES;
     for (let index = 0; index < this.#timerCount; index++) bytes += this.#timers[index]?.length ?? 0;
-    for (let index = 0; index < SOCKET_FIELDS.length; index++) bytes += this.#valueLength(index);
+    const numbers = this.#numbers;
+    bytes += stateLength(numbers[STATE_SLOT] ?? 0);
+    for (let index = 0; index < INTEGER_SLOTS.length; index++)
+      bytes += integerLength(numbers[INTEGER_SLOTS[index] ?? 0] ?? 0);
+    for (const slot of INT64_SLOTS) bytes += this.#int64Length(slot);
+    for (const slot of FIXED_SLOTS) bytes += fixedLength(numbers[slot] ?? 0);
     return { lines, bytes };
   }
 
   print(reader: ProtobufReader, end: number, suffix: Uint8Array, into: TextBuffer): void {
     this.#read(reader, end);
-    const tags = this.#tags.bytes;
+    const tags = this.#completeTags();
     for (let index = 0; index < this.#timerCount; index++) {
       into.put(tags);
       into.put(this.#timers[index]?.bytes ?? FIXED_TEXTS.nextProcess);
@@ -69,18 +82,23 @@ export class SocketPrinter implements ItemPrinter {
     const value = this.#numbers[slot] ?? 0;
     if (type === 'state') printState(value, into);
     else if (type === 'fixed') into.putFixed(value);
-    else if (type === 'int64') into.putBig(this.#int64[slot] ?? 0n);
+    else if (value < 0) into.putBig(this.#bigValues.get(slot) ?? 0n);
     else into.putInteger(value);
     into.putFewBytes(suffix);
   }
 
   #valueLength(index: number): number {
     const { type, slot } = SOCKET_FIELDS[index] as SocketField;
-    if (type === 'int64') return bigLength(this.#int64[slot] ?? 0n);
+    if (type === 'int64') return this.#int64Length(slot);
     const value = this.#numbers[slot] ?? 0;
     if (type === 'state') return stateLength(value);
     if (type === 'fixed') return fixedLength(value);
     return integerLength(value);
+  }
+
+  #int64Length(slot: number): number {
+    const value = this.#numbers[slot] ?? 0;
+    return value < 0 ? bigLength(this.#bigValues.get(slot) ?? 0n) : integerLength(value);
   }
 
   printChanges(
@@ -91,7 +109,7 @@ export class SocketPrinter implements ItemPrinter {
     into: ChangeLines,
   ): void {
     this.#read(reader, end);
-    const tags = this.#tags.bytes;
+    const tags = this.#completeTags();
     for (let index = 0; index < this.#timerCount; index++) {
       const timer = this.#timers[index]?.bytes ?? FIXED_TEXTS.nextProcess;
       into.beginLine(tags.length + timer.length);
@@ -113,7 +131,6 @@ export class SocketPrinter implements ItemPrinter {
 
   #read(reader: ProtobufReader, end: number): void {
     const numbers = this.#numbers.fill(0);
-    for (const slot of INT64_SLOTS) this.#int64[slot] = 0n;
     this.#timerCount = 0;
     this.#processes.text.length = 0;
     let local = 0;
@@ -130,15 +147,13 @@ export class SocketPrinter implements ItemPrinter {
           numbers[tag >>> 3] = reader.double();
           break;
         case FieldKind.int64:
-          // Byte counts are unsigned, but the send queue is an int64.
-          this.#int64[tag >>> 3] =
-            tag >>> 3 === SEND_QUEUE_SLOT ? reader.int64AsBigInt() : reader.uint64AsBigInt();
+          this.#readInt64(reader, tag >>> 3);
           break;
         case FieldKind.flag:
           numbers[tag >>> 3] = reader.bool() ? 1 : 0;
           break;
         case FieldKind.state:
-          numbers[3] = reader.int32();
+          numbers[STATE_SLOT] = reader.int32();
           break;
         case FieldKind.local:
           localEnd = reader.nestedEnd(end);
@@ -171,9 +186,22 @@ export class SocketPrinter implements ItemPrinter {
     tags.add(FIXED_TEXTS.peer);
     reader.pos = peer;
     tags.addEscaped(reader, peerEnd);
-    tags.add(this.#host);
-    tags.add(this.#processes.bytes);
     reader.pos = end;
+  }
+
+  /** Adds the host and the processes to the addresses. Measuring needs only their lengths. */
+  #completeTags(): Uint8Array {
+    this.#tags.add(this.#host);
+    this.#tags.add(this.#processes.bytes);
+    return this.#tags.bytes;
+  }
+
+  #readInt64(reader: ProtobufReader, slot: number): void {
+    const value = reader.smallVarint();
+    this.#numbers[slot] = value;
+    // Byte counts are unsigned, but the send queue is an int64.
+    if (value < 0)
+      this.#bigValues.set(slot, slot === SEND_QUEUE_SLOT ? reader.int64AsBigInt() : reader.uint64AsBigInt());
   }
 
   #readProcess(reader: ProtobufReader, end: number): void {

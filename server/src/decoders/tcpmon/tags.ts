@@ -17,7 +17,7 @@ export class Tags {
   /** Starts a new line with `opening`, such as `tcp,LocalAddr=`. */
   begin(opening: Uint8Array): void {
     this.text.length = 0;
-    this.text.put(opening);
+    this.text.putFewBytes(opening);
   }
 
   add(bytes: Uint8Array): void {
@@ -38,11 +38,15 @@ export class Tags {
     const { text } = this;
     if (end - reader.pos + text.length > MAX_TAG_BYTES) throw new MalformedError('a name in it has no end');
     text.reserve(4 * (end - reader.pos));
-    for (; reader.pos < end; reader.pos++) {
-      const byte = reader.body[reader.pos] ?? 0;
-      if (byte >= 0x20 && byte !== 0x7f) text.bytes[text.length++] = byte;
-      else text.putAscii(`\\x${byte.toString(16).padStart(2, '0')}`);
+    const { body } = reader;
+    const { bytes } = text;
+    let { length } = text;
+    for (let at = reader.pos; at < end; at++) {
+      const byte = body[at] ?? 0;
+      if (byte >= 0x20 && byte !== 0x7f) bytes[length++] = byte;
+      else for (const letter of escapeOf(byte)) bytes[length++] = letter.charCodeAt(0);
     }
+    text.length = length;
   }
 
   get bytes(): Uint8Array {
@@ -54,10 +58,12 @@ export class Tags {
   }
 }
 
+const escapeOf = (code: number): string => `\\x${code.toString(16).padStart(2, '0')}`;
+
 /** Escapes control characters as {@link Tags.addEscaped} does. */
 export const escapeControls = (text: string): string =>
   text.replace(
     // eslint-disable-next-line no-control-regex
     /[\x00-\x1f\x7f]/g,
-    (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`,
+    (character) => escapeOf(character.charCodeAt(0)),
   );

@@ -28,8 +28,9 @@ export class TextBuffer {
 
   /** Writes a few bytes faster than {@link put}. */
   putFewBytes(bytes: Uint8Array): void {
+    const target = this.bytes;
     let at = this.length;
-    for (let index = 0; index < bytes.length; index++) this.bytes[at++] = bytes[index] ?? 0;
+    for (let index = 0; index < bytes.length; index++) target[at++] = bytes[index] ?? 0;
     this.length = at;
   }
 
@@ -87,8 +88,8 @@ export function integerLength(value: number): number {
   if (value < 100) return 2;
   if (value < 1000) return 3;
   if (value < 10_000) return 4;
-  let count = 4;
-  for (let rest = value; rest >= 10_000; count++) rest = Math.floor(rest / 10);
+  let count = 5;
+  for (let limit = 100_000; value >= limit; limit *= 10) count++;
   return count;
 }
 
@@ -98,8 +99,9 @@ export const bigLength = (value: bigint): number =>
 
 /** Returns the number of bytes that {@link TextBuffer.putFixed} writes. */
 export function fixedLength(value: number): number {
-  const micros = microsOf(value);
-  return micros < 0 ? fixedText(value).length : integerLength(Math.floor(micros / MICRO)) + 7;
+  const integerPart = Math.floor(value);
+  const keepsIntegerPart = value > 0 && value < MAX_EXACT && value - integerPart < 0.999;
+  return keepsIntegerPart || Object.is(value, 0) ? integerLength(integerPart) + 7 : fixedText(value).length;
 }
 
 /** Rounds to millionths; -1 where floating-point arithmetic may round wrongly. */
