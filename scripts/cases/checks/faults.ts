@@ -44,17 +44,6 @@ export const widen = (
 
 export const overlaps = (a: Span, b: Span): boolean => a.from <= b.to && b.from <= a.to;
 
-/** Measures how much of `span` is within any of `others`. */
-export function coveredMs(span: Span, others: readonly Span[]): number {
-  let total = 0;
-  let reached = span.from;
-  for (const { from, to } of others.toSorted((a, b) => a.from - b.from)) {
-    total += Math.max(0, Math.min(to, span.to) - Math.max(from, reached));
-    reached = Math.max(reached, to);
-  }
-  return total;
-}
-
 export const namesServerOf = (fault: Fault, { servers }: IncidentCause): boolean =>
   servers.some(({ myid }) => myid !== undefined && (fault.servers.includes(myid) || myid === fault.peer));
 

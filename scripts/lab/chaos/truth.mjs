@@ -36,6 +36,7 @@
  * @typedef {object} Truth
  * @property {string} seed
  * @property {string} [routine] what happened in a story without a fault
+ * @property {number} [timeoutMs] tickTime × syncLimit, if it is not that of the lab's stories
  * @property {number} bootedAt when the first server was started
  * @property {number} start when all servers and clients worked
  * @property {number} end when the logs were collected

@@ -28,6 +28,7 @@ const ONE_WAY = [...LINK, 'network/one-way', 'network/stalled-direction'];
 const CAUSES = {
   freeze: ['frozen/'],
   'cpu-quota': ['frozen/', 'cpu-starved/'],
+  'full-heap': ['jvm-pause/', 'frozen/', 'cpu-starved/', 'memory/'],
   'slow-disk': ['disk/slow-fsync', 'disk/hung'],
   kill: ['ended/killed', 'ended/unclear', 'ended/peers-down'],
   stop: ['ended/stopped', 'ended/unclear', 'ended/peers-down'],
@@ -42,6 +43,7 @@ const CAUSES = {
   'firewall-rule': ONE_WAY,
   'firewall-reload': ONE_WAY,
   lossy: [...ONE_WAY, 'network/delay'],
+  'lossy-link': [...ONE_WAY, 'network/delay'],
   'slow-link': [...ONE_WAY, 'network/delay'],
   mtu: [...ONE_WAY, 'network/large-packets'],
   'reset-link': ['network/reset'],
@@ -58,7 +60,7 @@ const CAUSES = {
 };
 
 /** The faults whose place is between a server and its peer. */
-const BETWEEN_TWO = ['cut-link', 'one-way', 'firewall-rule', 'reset-link', 'uplink', 'peer-address'];
+const BETWEEN_TWO = ['cut-link', 'lossy-link', 'one-way', 'firewall-rule', 'reset-link', 'uplink', 'peer-address'];
 /** The faults in files, which need a restart. */
 const RESTARTS = /^(?:damaged-|epoch|no-snapshot|wiped|myid-|member-|peer-address|own-name)/;
 /** The causes of a client's trouble, which clients.mjs judges. */

@@ -5,7 +5,7 @@ export interface Judgement {
 }
 
 export const KINDS: readonly string[];
-export function judgeIncidents(answer: object, truth: object): Judgement[];
+export function judgeIncidents(answer: object, truth: object, kinds?: readonly string[]): Judgement[];
 export function judgeOtherEnd(correlation: object, pair: object): Judgement[];
 export function judgeCorrelation(
   correlation: object,

@@ -43,7 +43,7 @@ const shifted = (finding, ms, fields) =>
  * @param {Finding} finding @param {import('./facts.mjs').Context} context
  * @returns {{ finding: Finding, judgements: Judgement[] }}
  */
-function judgeFinding(finding, context) {
+function judgeFinding(finding, context, kinds = KINDS) {
   const { steps: clockSteps, bootedAt, end } = context.truth;
   // A start may be inferred from a line after the step, and lie a timeout before that line.
   const corrected = clockSteps.flatMap(({ at, ms }) => [
@@ -57,30 +57,41 @@ function judgeFinding(finding, context) {
   );
   const readings = (possible.length > 0 ? possible : [finding]).map((dated) => ({
     finding: dated,
-    judgements: KINDS.flatMap((kind) => ofKind(kind, JUDGES[kind].stated(dated, context))),
+    judgements: kinds.flatMap((kind) => ofKind(kind, JUDGES[kind].stated(dated, context))),
   }));
   return readings.toSorted((one, other) => countFalse(one.judgements) - countFalse(other.judgements))[0];
 }
 
 /** @param {Finding[]} findings @param {Truth} truth @param {import('./facts.mjs').Span} within */
-const findExpected = (findings, truth, within) =>
-  KINDS.flatMap((kind) => ofKind(kind, JUDGES[kind].expected(findings, truth, within)));
+const findExpected = (findings, truth, within, kinds = KINDS) =>
+  kinds.flatMap((kind) => ofKind(kind, JUDGES[kind].expected(findings, truth, within)));
 
 /** Judges the answer of `incidents`. @param {object} answer @param {Truth} truth @returns {Judgement[]} */
-export function judgeIncidents({ incidents, problems, recurrences = [], logLines = [], span }, truth) {
+export function judgeIncidents(
+  { incidents, problems, recurrences = [], logLines = [], span },
+  truth,
+  kinds = KINDS,
+) {
   const findings = [...incidents, ...problems].filter(({ undated }) => !undated);
   const judged = findings.map((finding) =>
-    judgeFinding(finding, { truth, others: findings.filter((other) => other !== finding), logsEnd: span.to }),
+    judgeFinding(
+      finding,
+      { truth, others: findings.filter((other) => other !== finding), logsEnd: span.to },
+      kinds,
+    ),
   );
   return [
     ...judged.flatMap(({ judgements }) => judgements),
     ...ofKind('writes', findings.length === 0 ? [judgeAllClear(truth)] : []),
     ...ofKind('outages', judgeCountedLines(logLines, truth)),
-    ...recurrences.flatMap((recurrence) => ofKind('before', judgeRecurrence(recurrence, truth))),
+    ...(kinds.includes('before') ? recurrences : []).flatMap((recurrence) =>
+      ofKind('before', judgeRecurrence(recurrence, truth)),
+    ),
     ...findExpected(
       judged.map(({ finding }) => finding),
       truth,
       { from: truth.start, to: truth.end },
+      kinds,
     ),
   ];
 }

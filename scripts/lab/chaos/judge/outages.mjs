@@ -180,7 +180,8 @@ export const outages = {
     const told = findings.flatMap((finding) => finding.outages ?? []);
     for (const name of Object.keys(truth.modeChanges))
       for (const out of withoutMode(truth, name)) {
-        if (out.from < truth.start || !contains(within, out.from) || out.to - out.from < TIMEOUT_MS) continue;
+        const isBrief = out.to - out.from < (truth.timeoutMs ?? TIMEOUT_MS);
+        if (out.from < truth.start || !contains(within, out.from) || isBrief) continue;
         const isStillOut = out.to === truth.end && isOutAtEnd(truth, name);
         const candidates = isStillOut ? findings.flatMap(openOutages) : told;
         if (!candidates.some((outage) => nameOf(outage) === name && overlaps(outage, out)))
