@@ -3,7 +3,7 @@ import { addTo, listsBy } from '../log/listsBy.ts';
 import { BUNDLE_EXTENSION } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { mapConcurrently } from '../reading/promises.ts';
-import { utf16In } from '../reading/text/utf16.ts';
+import { utf16In } from '../reading/text/encodings.ts';
 import { yieldToOthers } from '../reading/yielder.ts';
 import { recogniseAttachment } from '../zookeeper/attachments.ts';
 import { kindsOf } from './binary/binaryKinds.ts';

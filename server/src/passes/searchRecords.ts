@@ -6,7 +6,7 @@ import type { LogRecord } from '../log/record.ts';
 import { REPLACEMENT_CHARACTER } from '../reading/records/block.ts';
 import { type BufferedBytes, type FoundLine, findText } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
-import { lineDecoder } from '../reading/text/codePage.ts';
+import { lineDecoder } from '../reading/text/encodings.ts';
 import { byteOrderMark } from '../reading/text/lines.ts';
 import { withoutColours } from '../reading/text/withoutColours.ts';
 import { type TaskControl, yieldToOthers } from '../reading/yielder.ts';

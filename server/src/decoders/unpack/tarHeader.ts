@@ -1,4 +1,4 @@
-import { decodeName } from '../../reading/text/codePage.ts';
+import { decodeLines } from '../../reading/text/encodings.ts';
 import { isZeros } from './limits.ts';
 
 /** The size of a header in bytes. File data is padded to a multiple of it. */
@@ -63,7 +63,7 @@ export function tarNumber(bytes: Uint8Array): number {
 export function textOf(bytes: Uint8Array): string {
   const end = bytes.indexOf(0);
   const text = end < 0 ? bytes : bytes.subarray(0, end);
-  return decodeName(text) ?? Buffer.from(text).toString();
+  return decodeLines(text);
 }
 
 /**

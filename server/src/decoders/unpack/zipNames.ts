@@ -1,5 +1,5 @@
 import { type Entry, getFileNameLowLevel } from 'yauzl';
-import { nameDecoder } from '../../reading/text/codePage.ts';
+import { encodingOf } from '../../reading/text/encodings.ts';
 
 /**
  * The flag for a UTF-8 name, and the extra field that repeats a name in UTF-8 (APPNOTE.TXT 6.3.10, 4.4.4 and
@@ -8,16 +8,15 @@ import { nameDecoder } from '../../reading/text/codePage.ts';
 const UTF8_FLAG = 0x800;
 const UTF8_FIELD = 0x7075;
 
-/**
- * Decodes the names in a zip, with `/` between folders. The format defines two encodings, but Windows writes
- * unmarked names in the machine's code page, and macOS in UTF-8. The encoding is detected from all unmarked
- * names together.
- */
+/** Where the format asks for a DOS code page, macOS writes UTF-8, and Windows in East Asia one of the others. */
+const UNMARKED_ENCODINGS = ['UTF-8', 'GB18030', 'Big5', 'Shift_JIS', 'EUC-KR'];
+
+/** Decodes the names in a zip, with `/` between folders. All unmarked names together show their encoding. */
 export function zipNames(files: readonly RawName[]): (file: RawName) => string {
-  const unmarked = Buffer.from(files.flatMap((file) => file.unmarked ?? []).join('\n'), 'latin1');
-  const decode = nameDecoder(unmarked);
-  return (file) =>
-    (file.unmarked && decode(Buffer.from(file.unmarked, 'latin1'))?.replaceAll('\\', '/')) ?? file.name;
+  const encoding = encodingOf(Buffer.from(files.flatMap((file) => file.unmarked ?? []).join('\n'), 'latin1'));
+  const decoder = UNMARKED_ENCODINGS.includes(encoding) ? new TextDecoder(encoding) : undefined;
+  return ({ name, unmarked }) =>
+    decoder && unmarked ? decoder.decode(Buffer.from(unmarked, 'latin1')).replaceAll('\\', '/') : name;
 }
 
 /** A name as the format defines it. If it is neither marked nor ASCII, `unmarked` has its bytes as Latin-1. */

@@ -4,7 +4,7 @@ import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
 import { withoutLeadingNuls } from '../../reading/source/hole.ts';
 import { statOf } from '../../reading/source/quickFileCalls.ts';
 import { hasCrLineEnds, withLineFeeds } from '../../reading/text/lineEnds.ts';
-import { UTF16_HEAD_BYTES, utf16In, utf8Of } from '../../reading/text/utf16.ts';
+import { ENCODING_SAMPLE_BYTES, utf16In, utf8Of } from '../../reading/text/encodings.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { unpackDeflate } from '../../decoders/unpack/inflate.ts';
 import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../decoders/unpack/limits.ts';
@@ -125,7 +125,7 @@ export async function textContent(
   store: UnpackedStore,
   limits = BUNDLE_LIMITS,
 ): Promise<Content> {
-  const head = await parent.head(UTF16_HEAD_BYTES);
+  const head = await parent.head(ENCODING_SAMPLE_BYTES);
   const encoding = utf16In(head);
   if (encoding) {
     const decode: Unpacker = (source) => utf8Of(chunksOf(source), encoding);

@@ -1,7 +1,6 @@
 import { bytesAt, withFile } from '../source/byteSource.ts';
-import { decodeLines, encodingOfLines } from './codePage.ts';
+import { decodeLines, utf16In, utf8Of } from './encodings.ts';
 import { chunksWithLineFeeds, hasCrLineEnds, replaceLoneCrs } from './lineEnds.ts';
-import { headAsUtf8, utf16In, utf8Of } from './utf16.ts';
 
 /**
  * Decodes a text file as logs are decoded: UTF-8 or UTF-16 with or without a byte order mark, or a detected
@@ -13,12 +12,10 @@ export function decodeText(bytes: Uint8Array): string {
   return text.replaceAll(/\r\n?/g, '\n');
 }
 
-/** Names the encoding in which {@link decodeText} reads a text. Undefined if it is unknown. */
-export const encodingOf = (bytes: Uint8Array): string | undefined => utf16In(bytes) ?? encodingOfLines(bytes);
-
 /** Converts a log's first bytes from UTF-16, or to line feeds. Returns `head` itself if it needs neither. */
 export function plainHead(head: Uint8Array): Uint8Array {
-  if (utf16In(head)) return headAsUtf8(head);
+  const encoding = utf16In(head);
+  if (encoding) return new TextEncoder().encode(new TextDecoder(encoding).decode(head));
   return hasCrLineEnds(head) ? replaceLoneCrs(new Uint8Array(head)) : head;
 }
 
