@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { type ByteSource, bytesAt, bytesSource } from '../reading/source/byteSource.ts';
 
 type Read = <Result>(use: (source: ByteSource) => Promise<Result>) => Promise<Result>;
@@ -14,8 +15,14 @@ interface CachedBytes {
   size: number;
 }
 
-const cachedLogs = new Set<CachedBytes>();
-let cachedBytes = 0;
+const cachedLogs = new LRUCache<CachedBytes, CachedBytes>({
+  maxSize: MAX_CACHED_BYTES,
+  sizeCalculation: ({ size }) => size,
+  dispose(entry) {
+    entry.whole = undefined;
+    entry.read = 0;
+  },
+});
 
 /**
  * Serves a small log from memory once half of it has been requested. Its index, scan and blocks then share
@@ -31,7 +38,7 @@ export function cacheIfSmall(read: Read): Read {
         entry.whole &&
         (source.size !== entry.size || (await bytesAt(source, entry.size - 1, 1)).length === 0)
       )
-        evict(entry);
+        cachedLogs.delete(entry);
       return use({
         ...source,
         read: async (into, position) => {
@@ -45,15 +52,7 @@ export function cacheIfSmall(read: Read): Read {
 
 function load(entry: CachedBytes, source: ByteSource): void {
   entry.whole = bytesAt(source, 0, source.size).then(bytesSource);
-  entry.whole.catch(() => evict(entry));
+  entry.whole.catch(() => cachedLogs.delete(entry));
   entry.size = source.size;
-  cachedLogs.add(entry);
-  cachedBytes += entry.size;
-  for (const oldest of cachedLogs) if (cachedBytes > MAX_CACHED_BYTES) evict(oldest);
-}
-
-function evict(entry: CachedBytes): void {
-  if (cachedLogs.delete(entry)) cachedBytes -= entry.size;
-  entry.whole = undefined;
-  entry.read = 0;
+  cachedLogs.set(entry, entry);
 }

@@ -1,5 +1,5 @@
+import type { RestoredLine } from '../log/copiedText.ts';
 import type { Dialect } from '../log/format.ts';
-import type { RestoredLine } from './restoreLine.ts';
 
 /**
  * Undoes changes that were made to lines after they were logged, such as added colour codes or indentation.

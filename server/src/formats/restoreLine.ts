@@ -1,12 +1,5 @@
 import { ESCAPE } from '../log/ascii.ts';
-import { findTerminalCodes, plainText } from '../log/copiedText.ts';
-
-/** A line restored to its original form. */
-export interface RestoredLine {
-  readonly text: string;
-  /** Maps an index in {@link text}, up to its length, to a column of the line in the file. */
-  columnOf(index: number): number;
-}
+import { type RestoredLine, uncolouredLine, withPlainSpaces } from '../log/copiedText.ts';
 
 const LONG_DASHES = /[\u2010-\u2015\u2212]/g;
 const TRAILING_BLANKS = /(?<![ \t])[ \t]+$/;
@@ -20,24 +13,9 @@ export const mayBeAltered = (line: string): boolean =>
  * spaces.
  */
 export function restoreLine(line: string): RestoredLine {
-  const text = mayBeAltered(line)
-    ? plainText(line.replace(TRAILING_BLANKS, '')).replace(LONG_DASHES, '-')
-    : line;
-  if (text === line) return { text, columnOf: (index) => index };
-  let columns: number[] | undefined;
-  return { text, columnOf: (index) => (columns ??= columnsWithoutCodes(line))[index] ?? line.length };
-}
-
-/** The columns of a line, without those of its colour codes. */
-function columnsWithoutCodes(line: string): number[] {
-  const columns: number[] = [];
-  let column = 0;
-  for (const { start, end } of findTerminalCodes(line)) {
-    for (; column < start; column++) columns.push(column);
-    column = end;
-  }
-  for (; column <= line.length; column++) columns.push(column);
-  return columns;
+  if (!mayBeAltered(line)) return { text: line, columnOf: (index) => index };
+  const { text, columnOf } = uncolouredLine(line.replace(TRAILING_BLANKS, ''));
+  return { text: withPlainSpaces(text).replace(LONG_DASHES, '-'), columnOf };
 }
 
 const BLANKS = new Set<number | undefined>([0x09, 0x20]);

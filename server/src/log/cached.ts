@@ -1,3 +1,5 @@
+import { LRUCache } from 'lru-cache';
+
 /**
  * Caches the result of `compute` for each subject, for as long as the subject exists. Only the first argument
  * is the key. Logs, snapshots and ensembles are replaced when a file changes, so a result for one of them is
@@ -37,7 +39,7 @@ export function cachedByKey<Result>(): (
   key: string,
   compute: () => Promise<Result>,
 ) => Promise<Result> {
-  const resultsOf = cached(() => new Map<string, Promise<Result>>());
+  const resultsOf = cached(() => new LRUCache<string, Promise<Result>>({ max: MAX_KEYS }));
   return (subject, key, compute) => {
     const results = resultsOf(subject);
     const existing = results.get(key);
@@ -45,10 +47,6 @@ export function cachedByKey<Result>(): (
     const result = compute();
     results.set(key, result);
     result.catch(() => results.delete(key));
-    for (const oldest of results.keys()) {
-      if (results.size <= MAX_KEYS) break;
-      results.delete(oldest);
-    }
     return result;
   };
 }

@@ -1,4 +1,6 @@
-/** Terminal escape sequences: colours, cursor movements, window titles and links. */
+import { countBelow } from './bisect.ts';
+
+/** Terminal escape sequences. Node's `stripVTControlCharacters` garbles window titles and links. */
 // eslint-disable-next-line no-control-regex
 const TERMINAL_CODES = /\x1b(?:\[[\d;?]*[A-Za-z]|\][^\x07\x1b\n]*(?:\x07|\x1b\\)|\(B)/g;
 const NO_BREAK_SPACES = /[\u00a0\u2007\u202f]/g;
@@ -11,6 +13,30 @@ export const findTerminalCodes = (line: string): { start: number; end: number }[
     start: index,
     end: index + code.length,
   }));
+
+/** A line as its program wrote it. */
+export interface RestoredLine {
+  readonly text: string;
+  /** Maps an index in {@link text}, up to its length, to a column of the line in the file. */
+  readonly columnOf: (index: number) => number;
+}
+
+/** Removes terminal escape sequences, and keeps the way back to the line's columns. */
+export function uncolouredLine(line: string): RestoredLine {
+  // The position of each code in the remaining text, and the total width of the codes up to it.
+  const positions: number[] = [];
+  const widths: number[] = [];
+  let width = 0;
+  for (const { start, end } of findTerminalCodes(line)) {
+    positions.push(start - width);
+    width += end - start;
+    widths.push(width);
+  }
+  return {
+    text: withoutTerminalCodes(line),
+    columnOf: (index) => index + (widths[countBelow(positions, index + 1) - 1] ?? 0),
+  };
+}
 
 /** A colour code whose ESC was dropped, or spelled out as syslog and kubectl do. */
 const BROKEN_CODES = /(?:\^\[|#033|\\x1b|\\u001b|\\033|\ufffd)?\[\d{1,3}(?:;\d{1,3}){0,8}m(?!\])/g;

@@ -60,7 +60,15 @@ const CAUSES = {
 };
 
 /** The faults whose place is between a server and its peer. */
-const BETWEEN_TWO = ['cut-link', 'lossy-link', 'one-way', 'firewall-rule', 'reset-link', 'uplink', 'peer-address'];
+const BETWEEN_TWO = [
+  'cut-link',
+  'lossy-link',
+  'one-way',
+  'firewall-rule',
+  'reset-link',
+  'uplink',
+  'peer-address',
+];
 /** The faults in files, which need a restart. */
 const RESTARTS = /^(?:damaged-|epoch|no-snapshot|wiped|myid-|member-|peer-address|own-name)/;
 /** The causes of a client's trouble, which clients.mjs judges. */

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { Flows } from './flows.ts';
@@ -20,7 +21,7 @@ export class PacketPrinter {
   readonly lineBytes: number;
   readonly #trackingStarts: Uint32Array;
   readonly #keep: KeepBlock;
-  readonly #printed = new Map<number, Promise<Uint8Array>>();
+  readonly #printed = new LRUCache<number, Promise<Uint8Array>>({ max: MAX_CACHED_BLOCKS });
   #lastPrint: Promise<unknown> = Promise.resolve();
   /** The state of all connections, tracked from block `first` up to but excluding block `next`. */
   #tracked = { flows: new Flows(), first: 0, next: 0 };
@@ -57,10 +58,6 @@ export class PacketPrinter {
       this.#tracked = { flows: new Flows(), first: 0, next: 0 };
     });
     this.#printed.set(block, printing);
-    for (const oldest of this.#printed.keys()) {
-      if (this.#printed.size <= MAX_CACHED_BLOCKS) break;
-      this.#printed.delete(oldest);
-    }
     return printing;
   }
 

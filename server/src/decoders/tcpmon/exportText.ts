@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { lastIndexAtMost } from '../../log/bisect.ts';
 import type { Dialect } from '../../log/format.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
@@ -28,7 +29,7 @@ export class ExportText implements PrintedText {
   readonly #open: OpenDataFile;
   readonly #printer: FramePrinter;
   readonly #yielder: Yielder;
-  readonly #printed = new Map<number, Promise<Uint8Array>>();
+  readonly #printed = new LRUCache<number, Promise<Uint8Array>>({ max: MAX_CACHED_BLOCKS });
 
   constructor(index: CaptureIndex, hostname: string, open: OpenDataFile, control: TaskControl = {}) {
     this.#index = index;
@@ -94,10 +95,6 @@ export class ExportText implements PrintedText {
     const printing = this.#print(block);
     printing.catch(() => this.#printed.delete(block));
     this.#printed.set(block, printing);
-    for (const oldest of this.#printed.keys()) {
-      if (this.#printed.size <= MAX_CACHED_BLOCKS) break;
-      this.#printed.delete(oldest);
-    }
     return printing;
   }
 

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { lastIndexAtMost } from '../../log/bisect.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { entryAt } from './entry.ts';
@@ -11,7 +12,7 @@ const MAX_CACHED_BLOCKS = 32;
 /** Prints the blocks of one transaction log, one line per transaction. */
 export class TransactionBlocks {
   readonly index: TransactionIndex;
-  readonly #printed = new Map<number, Uint8Array>();
+  readonly #printed = new LRUCache<number, Uint8Array>({ max: MAX_CACHED_BLOCKS });
 
   constructor(index: TransactionIndex) {
     this.index = index;
@@ -41,10 +42,6 @@ export class TransactionBlocks {
     if (text.length !== (timeIndex.offsets[block + 1] ?? 0) - (timeIndex.offsets[block] ?? 0))
       throw new Error(FILE_CHANGED);
     this.#printed.set(block, text);
-    for (const oldest of this.#printed.keys()) {
-      if (this.#printed.size <= MAX_CACHED_BLOCKS) break;
-      this.#printed.delete(oldest);
-    }
     return text;
   }
 }

@@ -1,5 +1,6 @@
 import { promisify } from 'node:util';
 import { deflateRaw, inflateRawSync } from 'node:zlib';
+import { LRUCache } from 'lru-cache';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 
 /** The size of one piece, which inflates in less than a millisecond. */
@@ -22,7 +23,7 @@ export class CompressedBytes implements ByteSource {
   #size = 0;
   #deflatedBytes = 0;
   readonly #deflated: Uint8Array[] = [];
-  readonly #inflated = new Map<number, Uint8Array>();
+  readonly #inflated = new LRUCache<number, Uint8Array>({ max: MAX_INFLATED });
   #last: Uint8Array | undefined = new Uint8Array(PIECE_BYTES);
 
   /** Restores the bytes of {@link toPieces}. */
@@ -95,14 +96,8 @@ export class CompressedBytes implements ByteSource {
   #piece(index: number): Uint8Array {
     const deflated = this.#deflated[index];
     if (!deflated) return this.#last ?? new Uint8Array(0);
-    const inflated = this.#inflated.get(index);
-    this.#inflated.delete(index);
-    const bytes = inflated ?? inflateRawSync(deflated);
+    const bytes = this.#inflated.get(index) ?? inflateRawSync(deflated);
     this.#inflated.set(index, bytes);
-    for (const oldest of this.#inflated.keys()) {
-      if (this.#inflated.size <= MAX_INFLATED) break;
-      this.#inflated.delete(oldest);
-    }
     return bytes;
   }
 }

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 
 /** A file that was decompressed or decoded into memory. */
@@ -13,12 +14,14 @@ export const MAX_UNPACKED_CACHE_BYTES = 256 << 20;
 
 /** Caches decompressed files in memory. It evicts the least recently used first, and always keeps one. */
 export class UnpackedCache {
-  readonly #maxBytes: number;
-  readonly #files = new Map<string, UnpackedFile>();
+  readonly #files: LRUCache<string, UnpackedFile>;
   readonly #pending = new Map<string, Promise<UnpackedFile>>();
 
   constructor(maxBytes = MAX_UNPACKED_CACHE_BYTES) {
-    this.#maxBytes = maxBytes;
+    this.#files = new LRUCache({
+      maxSize: maxBytes,
+      sizeCalculation: ({ source }) => Math.min(Math.max(1, source.memoryBytes), maxBytes),
+    });
   }
 
   /**
@@ -27,11 +30,7 @@ export class UnpackedCache {
    */
   async get(key: string, unpack: () => Promise<UnpackedFile>): Promise<UnpackedFile> {
     const cached = this.#files.get(key);
-    if (cached) {
-      this.#files.delete(key);
-      this.#files.set(key, cached);
-      return cached;
-    }
+    if (cached) return cached;
     const pending = this.#pending.get(key);
     // The first caller may cancel it, and then this call decompresses the file.
     if (pending) return pending.catch(() => this.get(key, unpack));
@@ -40,7 +39,6 @@ export class UnpackedCache {
     try {
       const file = await unpacking;
       this.#files.set(key, file);
-      this.#evict();
       return file;
     } finally {
       this.#pending.delete(key);
@@ -49,16 +47,7 @@ export class UnpackedCache {
 
   /** Bytes of memory in use. */
   get memoryBytes(): number {
-    return [...this.#files.values()].reduce((sum, { source }) => sum + source.memoryBytes, 0);
-  }
-
-  #evict(): void {
-    let bytes = this.memoryBytes;
-    for (const [key, file] of this.#files) {
-      if (bytes <= this.#maxBytes || this.#files.size === 1) return;
-      this.#files.delete(key);
-      bytes -= file.source.memoryBytes;
-    }
+    return this.#files.calculatedSize;
   }
 }
 

@@ -1,3 +1,4 @@
+import { LRUCache } from 'lru-cache';
 import { t } from '#translate';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -29,7 +30,7 @@ export interface Bundle extends ArchiveListing {
 /** Cached data about archives, by the key of their content. */
 interface Cache {
   /** The most recently used listings. */
-  readonly listings: Map<string, (control?: TaskControl) => Promise<ArchiveListing>>;
+  readonly listings: LRUCache<string, (control?: TaskControl) => Promise<ArchiveListing>>;
   /** How many bytes must be decompressed to list each archive. */
   readonly costs: Map<string, Promise<number>>;
   /** Whether each archive is one of `log-lens collect`. */
@@ -48,7 +49,7 @@ export class Bundles {
   constructor(
     store = new UnpackedStore(),
     limits = BUNDLE_LIMITS,
-    cache: Cache = { listings: new Map(), costs: new Map(), collected: new Map() },
+    cache: Cache = { listings: new LRUCache({ max: MAX_LISTINGS }), costs: new Map(), collected: new Map() },
     contentOf = fileContent,
   ) {
     this.store = store;
@@ -179,18 +180,12 @@ export class Bundles {
   #listingOf(content: Content, name: string, control?: TaskControl): Promise<ArchiveListing> {
     const { listings, reader } = this.#cache;
     const entries = reader?.cacheOf(content.key.replace(/\n.*/, ''), content.key);
-    const cached = listings.get(content.key);
-    listings.delete(content.key);
     const list =
-      cached ??
+      listings.get(content.key) ??
       runOnce((listingControl) =>
         listArchive(content, name, this.store, listingControl, this.#limits, entries),
       );
     listings.set(content.key, list);
-    for (const oldest of listings.keys()) {
-      if (listings.size <= MAX_LISTINGS) break;
-      listings.delete(oldest);
-    }
     return list(control);
   }
 }

@@ -1,4 +1,5 @@
 import { escapeRegExp } from '../../log/escapeRegExp.ts';
+import { COLOUR_CODE } from '../../protocol/visibleText.ts';
 import { areLineIds, isSourceName } from './checkSources.ts';
 import type { LogCollector } from './collector.ts';
 import { ANY_DATE, type DateStyle, LETTERS, styleOf, SYSLOG_STYLE } from './dates.ts';
@@ -6,10 +7,8 @@ import { loggerTextStart } from './loggerTextStart.ts';
 
 type PieceKind = 'colour' | 'date' | 'blank' | 'number' | 'word' | 'punctuation';
 
-/** A terminal colour code. */
-const COLOUR = '(?:\x1b\\[[\\d;]*m)';
 const PIECE = new RegExp(
-  String.raw`(${COLOUR})|([ \t]+)|((?!\d{1,3}(?:\.\d{1,3}){3})\d+(?![${LETTERS}\d_./@+=~-]{0,80}[${LETTERS}_]))|([${LETTERS}\d_./@+=~-]*[${LETTERS}\d_/])|(.)`,
+  String.raw`(${COLOUR_CODE})|([ \t]+)|((?!\d{1,3}(?:\.\d{1,3}){3})\d+(?![${LETTERS}\d_./@+=~-]{0,80}[${LETTERS}_]))|([${LETTERS}\d_./@+=~-]*[${LETTERS}\d_/])|(.)`,
   'uy',
 );
 
@@ -128,13 +127,13 @@ export class Prefix {
       }
     });
     this.opensCell = first.at(-1)?.text === '"';
-    const steps = sources.map((source) => `${source}${COLOUR}*`);
+    const steps = sources.map((source) => `${source}${COLOUR_CODE}*`);
     // In a system log, some programs have no process id.
     const pid = first.findIndex(
       ({ text }, at) => text === '[' && first[at + 1]?.kind === 'number' && first[at + 2]?.text === ']',
     );
     if (pid > 0) steps.splice(pid, 3, `(?:${steps.slice(pid, pid + 3).join('')})?`);
-    this.#pattern = new RegExp(`^${COLOUR}*${steps.join('')}`, 'u');
+    this.#pattern = new RegExp(`^${COLOUR_CODE}*${steps.join('')}`, 'u');
     const matches = lines.map((line) => this.#pattern.exec(line));
     const wordsIn = (group: number): string[] => matches.flatMap((match) => match?.[group + 1] ?? []);
     this.#groups = groups.map((kind, group) =>

@@ -5,6 +5,7 @@ import { fieldsIn } from '../../log/fieldNames.ts';
 import { isLevelName, readSyslogLine } from '../../log/syslogHeader.ts';
 import { type LogCollector, SourcePrefix, type Stated } from '../../log/wrapping.ts';
 import { isLineOfCompose } from '../../zookeeper/docker/statements.ts';
+import { COLOUR_CODE } from '../../protocol/visibleText.ts';
 import type { IsOwn } from '../ownLinesOnly.ts';
 import { chainCollectors, hasContent, plainLine, statedBySource } from './collector.ts';
 import { HOST_LOG, lineOfFields } from './json.ts';
@@ -44,7 +45,7 @@ function container(source: string): Stated {
 
 /** Colours, and the codes that clear the line of a terminal. */
 const CODES = '(?:\r|\x1b\\[[\\d;?]{0,20}[A-Za-z]){0,6}';
-const COLOUR = '(?:\x1b\\[[\\d;]{0,20}m)?';
+const COLOUR = `${COLOUR_CODE}?`;
 const CONTAINER = String.raw`(?:[a-zA-Z_/]|\d{1,3}\.\d{1,3}\.\d{1,3}\.|\d{1,60}[a-z])[\w./@+=~-]{0,250}`;
 const sternPrefix = (words: number): LogCollector =>
   sourcePrefix(

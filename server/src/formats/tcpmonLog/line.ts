@@ -1,6 +1,6 @@
 import type { Columns } from '../../log/compact.ts';
+import { uncolouredLine } from '../../log/copiedText.ts';
 import type { FieldValue, Level } from '../../log/record.ts';
-import { stripColours } from './colourCodes.ts';
 import { goUnquoted } from './goQuoted.ts';
 import { lookUp } from '../lookUp.ts';
 
@@ -47,7 +47,7 @@ export const parseLine = (line: string): TcpmonLogLine =>
 const HEADER = /(?:^|\]: )(\d{4}-\d\d-\d\dT\S+) (\S{3})(?: (\S+:\d+) >)?(?= |$)/;
 
 function parseConsoleLine(line: string): TcpmonLogLine {
-  const { text: stripped, columnOf } = stripColours(line);
+  const { text: stripped, columnOf } = uncolouredLine(line);
   const text = stripped.trimEnd();
   const header = HEADER.exec(text);
   const [headerText = '', stamp = '', level = '', caller] = header ?? [];

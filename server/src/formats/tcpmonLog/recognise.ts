@@ -1,6 +1,6 @@
 import { t } from '#translate';
+import { uncolouredLine } from '../../log/copiedText.ts';
 import type { FileHead } from '../../log/format.ts';
-import { stripColours } from './colourCodes.ts';
 import { stampOf } from './headerFinder.ts';
 import { type TcpmonLogLine, parseLine } from './line.ts';
 import { isFromTcpmon } from './meanings.ts';
@@ -65,6 +65,6 @@ const dateOf = (line: string, parsed: TcpmonLogLine | undefined): string =>
 function nameOf(headers: readonly string[]): string {
   const json = headers.filter((line) => line.startsWith('{')).length;
   if (json > headers.length / 2) return 'tcpmon log file, JSON lines';
-  const coloured = headers.some((line) => stripColours(line).text !== line);
+  const coloured = headers.some((line) => uncolouredLine(line).text !== line);
   return coloured ? 'tcpmon console log with colour codes' : 'tcpmon console log';
 }

@@ -1,4 +1,5 @@
 import { LOCAL_MONTH } from '../../log/syslogHeader.ts';
+import { COLOUR_CODE } from '../../protocol/visibleText.ts';
 import {
   dateAt,
   type DateStyle,
@@ -72,8 +73,7 @@ const HOST_STYLES: readonly DateStyle[] = [
 
 const HOST_DATE = new RegExp(HOST_STYLES.map(({ source }) => `(${source})`).join('|'));
 
-const COLOUR = '\x1b\\[[\\d;]{0,40}[mK]';
-const LEADING_COLOURS = new RegExp(`^(?:${COLOUR})+`);
+const LEADING_COLOURS = new RegExp(`^(?:${COLOUR_CODE})+`);
 
 /** Removes the codes with which a terminal colours a whole line. */
 export const withoutLeadingColours = (line: string): string =>
