@@ -1,10 +1,10 @@
+import { allDatedLogs, hasDates, originalLogs } from '../../server/src/features/allLogs/sources.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { finishCorrelation } from '../../server/src/features/correlate/finishCorrelation.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
-import { allDatedLogs, hasDates, originalLogs } from '../../server/src/features/merge/sources.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { clientLanes } from '../../server/src/features/sessions/clientLanes.ts';
 import { eachRecordOfLog } from '../../server/src/files/eachRecordOfLog.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import type {
   ClientLane,

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { groupOfFinding } from '../../server/src/features/findings/groups.ts';
-import { findingBlock } from '../../server/src/features/render/findingBlock.ts';
-import { briefStyleOf, outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
+import { groupOfFinding } from '../../server/src/findings/groups.ts';
+import { findingBlock } from '../../server/src/output/findingBlock.ts';
+import { briefStyleOf, outputStyleFor } from '../../server/src/output/incidentBlocks.ts';
 import { answerForViews, type Files, runs, serverLog } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';

@@ -3,12 +3,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, it } from 'node:test';
 import { uriOfFile } from '../../server/src/files/fileUris.ts';
-import { readSessionId } from '../../server/src/zookeeper/ids.ts';
-import { findReferences } from '../../server/src/features/navigation/references.ts';
-import { searchTargetOf } from '../../server/src/features/navigation/searchTarget.ts';
+import { findReferences } from '../../server/src/search/references.ts';
+import { searchTargetOf } from '../../server/src/search/searchTarget.ts';
 import type { SessionCatalogue } from '../../server/src/workspace/sessions/sessionCatalogue.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';
+import { readSessionId } from '../../server/src/zookeeper/ids.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { dataPath } from './dataFolder.ts';
 

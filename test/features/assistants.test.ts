@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { joinWithinLimit, limitedNotes } from '../../server/src/features/assistants/answerText.ts';
 import { tools } from '../../server/src/features/assistants/tools.ts';
-import { markLogText, markedQuote } from '../../server/src/features/render/assistant.ts';
+import { markLogText, markedQuote } from '../../server/src/output/assistant.ts';
 
 describe('answers for assistants', () => {
   it('show the rows that fit, and say how to get the rest', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { briefQuote, lastMessageOf } from '../../server/src/features/render/briefQuote.ts';
+import { briefQuote, lastMessageOf } from '../../server/src/output/briefQuote.ts';
 
 describe('the log text in a row of evidence', () => {
   it('is the root cause, if the message names nothing', () =>

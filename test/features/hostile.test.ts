@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { card, correlateLink, escapeMarkdown, inlineCode } from '../../server/src/features/text/markdown.ts';
+import { card, correlateLink, escapeMarkdown, inlineCode } from '../../server/src/output/markdownText.ts';
 import { visibleText } from '../../server/src/protocol/visibleText.ts';
 import { HIDDEN, HOSTILE, HOSTILE_LINES } from '../support/hostileText.mjs';
 import { hoverProvider, LINK } from '../support/hover.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { htmlBody } from '../../server/src/features/render/html.ts';
+import { htmlBody } from '../../server/src/output/html.ts';
 
 it('a field without a label stays in the column of values', () => {
   const fields = [

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { explain } from '../../server/src/features/incidents/explain.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
-import { asText } from '../../server/src/features/render/text.ts';
+import { explain } from '../../server/src/features/explain/explain.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
+import { asText } from '../../server/src/output/text.ts';
 import { snapshotOfText } from '../../server/src/workspace/pastedText.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
+import { randomInt, seeded } from '../log/random.ts';
 import { diagnose, ensemble, serverLog } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
-import { randomInt, seeded } from '../log/random.ts';
 
 const logged = (level: string, message: string): string =>
   `2026-03-02 10:01:00,100 ${level} [main] shop.Registry - ${message}`;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { recordAtLine } from '../../server/src/features/document/lineSource.ts';
 import { detect } from '../../server/src/formats/detect.ts';
+import { recordAtLine } from '../../server/src/log/lineSource.ts';
 import { zookeeperLine } from '../support/lines.ts';
 
 /** The number of stack trace lines of each record. Some far exceed what `recordAtLine` reads at first. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { allLogs } from '../../server/src/features/merge/allLogs.ts';
+import { allLogs } from '../../server/src/features/allLogs/allLogs.ts';
 import { javaConnects, kafkaLog } from '../support/clientLogs.ts';
 import {
   type AnyFiles,

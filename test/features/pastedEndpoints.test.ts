@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { endpointsOnPastedLine } from '../../server/src/features/navigation/pastedEndpoints.ts';
 import { formatEndpoint } from '../../server/src/log/endpoint.ts';
+import { endpointsOnPastedLine } from '../../server/src/search/pastedEndpoints.ts';
 
 const endsOn = (line: string): string[] =>
   endpointsOnPastedLine(line).map(

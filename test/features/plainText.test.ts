@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { explainTouches } from '../../server/src/features/hover/touches.ts';
-import { card, inlineCode } from '../../server/src/features/text/markdown.ts';
-import { plainText } from '../../server/src/features/text/plainText.ts';
+import { card, inlineCode } from '../../server/src/output/markdownText.ts';
+import { plainText } from '../../server/src/output/plainText.ts';
 
 describe('the plain text of a hover', () => {
   it('has a line for each row, and none for table borders', () => {

@@ -1,13 +1,9 @@
 import assert from 'node:assert/strict';
-import type { findReferences } from '../../server/src/features/navigation/references.ts';
-import {
-  type SearchTarget,
-  searchTargetOf,
-  mentionsOn,
-} from '../../server/src/features/navigation/searchTarget.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
 import { LogReader } from '../../server/src/files/logReader.ts';
 import { openLogFile } from '../../server/src/files/openLogFile.ts';
+import type { findReferences } from '../../server/src/search/references.ts';
+import { type SearchTarget, searchTargetOf, mentionsOn } from '../../server/src/search/searchTarget.ts';
 import { bundle } from '../support/bundles.ts';
 
 /** A log reader that uses worker threads, as the language server does. */

@@ -1,22 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { summarise } from '../../server/src/features/findings/summary.ts';
-import { toAssistantRows } from '../../server/src/features/render/assistant.ts';
-import type { OutputBlock } from '../../server/src/features/render/blocks.ts';
-import { findingBlocks } from '../../server/src/features/render/findingBlocks.ts';
-import { asHtml } from '../../server/src/features/render/html.ts';
-import {
-  answerHeading,
-  briefStyleOf,
-  type OutputStyle,
-  outputStyleFor,
-  zoneCaption,
-} from '../../server/src/features/render/incidentBlocks.ts';
-import { asMarkdown } from '../../server/src/features/render/markdown.ts';
-import { maskedNote } from '../../server/src/features/render/secrets.ts';
-import { wholeStory } from '../../server/src/features/render/storyFields.ts';
-import { asText } from '../../server/src/features/render/text.ts';
 import { reportPageOf, reportTicketOf } from '../../server/src/features/report/page.ts';
+import { summarise } from '../../server/src/findings/summary.ts';
 import {
   asBrief,
   asStatements,
@@ -24,8 +9,21 @@ import {
   ofCause,
   withHeadline,
 } from '../../server/src/incidents/statements.ts';
-import type { Description } from '../../server/src/protocol/statements.ts';
-import { serverCountText } from '../../server/src/protocol/index.ts';
+import { toAssistantRows } from '../../server/src/output/assistant.ts';
+import type { OutputBlock } from '../../server/src/output/blocks.ts';
+import { findingBlocks } from '../../server/src/output/findingBlocks.ts';
+import { asHtml } from '../../server/src/output/html.ts';
+import {
+  answerHeading,
+  briefStyleOf,
+  type OutputStyle,
+  outputStyleFor,
+  zoneCaption,
+} from '../../server/src/output/incidentBlocks.ts';
+import { asMarkdown } from '../../server/src/output/markdown.ts';
+import { maskedNote } from '../../server/src/output/secrets.ts';
+import { wholeStory } from '../../server/src/output/storyFields.ts';
+import { asText } from '../../server/src/output/text.ts';
 import type {
   Incident,
   IncidentCause,
@@ -34,7 +32,9 @@ import type {
   Problem,
   Recurrence,
 } from '../../server/src/protocol/incidents.ts';
+import { serverCountText } from '../../server/src/protocol/index.ts';
 import type { Report, ReportedIncident } from '../../server/src/protocol/report.ts';
+import type { Description } from '../../server/src/protocol/statements.ts';
 import { HIDDEN, HOSTILE_LINES } from '../support/hostileText.mjs';
 import { assertHarmless } from '../support/markdown.ts';
 

@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { SemanticTokenTypes } from 'vscode-languageserver-types';
-import type { LineSource } from '../../server/src/features/document/lineSource.ts';
 import {
   allSemanticTokens,
   semanticTokenCapabilities,
@@ -12,6 +11,7 @@ import {
 import { detect } from '../../server/src/formats/detect.ts';
 import { type Colour, COLOUR_KINDS } from '../../server/src/log/colour.ts';
 import type { Dialect } from '../../server/src/log/format.ts';
+import type { LineSource } from '../../server/src/log/lineSource.ts';
 import { formats, type Format, grammarOf, root, tokenise } from '../grammar/grammars.ts';
 import { lineSource } from '../support/hover.ts';
 import { headOf } from '../support/section.ts';

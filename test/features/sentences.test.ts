@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { causeSentences } from '../../server/src/features/findings/causeTexts.ts';
+import { causeSentences } from '../../server/src/findings/causeTexts.ts';
 import type { Incident } from '../../server/src/protocol/incidents.ts';
 import { diagnose, ensemble, follows, starts } from '../support/diagnosis.ts';
 import { cron, sudo, syslog } from '../support/hostLogs.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { isSmallEnoughToAnalyse, withDisruptions } from '../../server/src/features/sessions/disruptions.ts';
 import { explainSessionId } from '../../server/src/features/sessions/session.ts';
+import { isSmallEnoughToAnalyse, withDisruptions } from '../../server/src/findings/clients/disruptions.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { Workspace } from '../../server/src/workspace/workspace.ts';

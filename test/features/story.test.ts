@@ -2,18 +2,18 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { groupOfFinding } from '../../server/src/features/findings/groups.ts';
 import { findingPage } from '../../server/src/features/page/findingPage.ts';
-import { htmlBody } from '../../server/src/features/render/html.ts';
-import { findingBlock } from '../../server/src/features/render/findingBlock.ts';
-import { outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
-import { storyOf } from '../../server/src/features/render/story.ts';
+import { groupOfFinding } from '../../server/src/findings/groups.ts';
 import {
   asStatements,
   describedBy,
   verdictFrom,
   withHeadline,
 } from '../../server/src/incidents/statements.ts';
+import { findingBlock } from '../../server/src/output/findingBlock.ts';
+import { htmlBody } from '../../server/src/output/html.ts';
+import { outputStyleFor } from '../../server/src/output/incidentBlocks.ts';
+import { storyOf } from '../../server/src/output/story.ts';
 import type { Incident, Problem } from '../../server/src/protocol/incidents.ts';
 import type { Report } from '../../server/src/protocol/report.ts';
 import { LogFolder } from '../support/logFolder.ts';

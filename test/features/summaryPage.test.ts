@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { recurrencePage, summaryPage } from '../../server/src/features/page/summaryPage.ts';
-import { htmlBody } from '../../server/src/features/render/html.ts';
-import { outputStyleFor } from '../../server/src/features/render/incidentBlocks.ts';
+import { htmlBody } from '../../server/src/output/html.ts';
+import { outputStyleFor } from '../../server/src/output/incidentBlocks.ts';
 import type { Statement } from '../../server/src/protocol/statements.ts';
 import { answerForViews, follows, runs, starts } from '../support/diagnosis.ts';
 import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';

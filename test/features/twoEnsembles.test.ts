@@ -8,10 +8,10 @@ import { nodesAnswer } from '../../server/src/features/assistants/nodesAnswer.ts
 import { clocks } from '../../server/src/features/clocks/clocks.ts';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { withWhatHappenedAround } from '../../server/src/features/correlate/correlateInEnsemble.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { buildReport } from '../../server/src/features/report/report.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { timeline, timelineLine } from '../../server/src/features/timeline/timeline.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { FileNames } from '../../server/src/workspace/fileNames.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { LogFolder } from '../support/logFolder.ts';

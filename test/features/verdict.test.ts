@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { editorPage } from '../../server/src/features/page/editorPage.ts';
-import { asMarkdown } from '../../server/src/features/render/markdown.ts';
 import { reportPageOf, reportTicketOf } from '../../server/src/features/report/page.ts';
 import { buildReport } from '../../server/src/features/report/report.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
+import { asMarkdown } from '../../server/src/output/markdown.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import type { Incident, Problem } from '../../server/src/protocol/incidents.ts';
 import { javaConnects, kafkaLog, serversWithSessions } from '../support/clientLogs.ts';

@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { pack } from 'tar-stream';
 import { buffer } from 'node:stream/consumers';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { editorPage } from '../../server/src/features/page/editorPage.ts';
 import { roleCharts } from '../../server/src/features/page/roleChart.ts';
 import { znodeText } from '../../server/src/features/sessions/sessionOutcome.ts';
 import { timeline } from '../../server/src/features/timeline/timeline.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import {
   commands,
   type CursorAnswer,

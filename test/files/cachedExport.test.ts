@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { CutExport } from '../../server/src/decoders/unpack/limits.ts';
-import { cachedLog } from '../../server/src/files/archives/cachedExport.ts';
+import { cachedLog } from '../../server/src/files/exports/cachedExport.ts';
 import type { LogCache } from '../../server/src/passes/passRunner.ts';
 
 const LOG = Buffer.alloc(600_000, '2026-03-02 10:00:00,000 INFO Started\n');

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { storedTemplateTest } from '../../server/src/features/merge/storedFilters.ts';
+import { storedTemplateTest } from '../../server/src/features/allLogs/storedFilters.ts';
 import { clientReader } from '../../server/src/formats/clients/reader.ts';
 import { detectGenericLog } from '../../server/src/formats/detect.ts';
 

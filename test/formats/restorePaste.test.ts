@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import fc from 'fast-check';
-import { placeIn } from '../../server/src/formats/notes/pastedLine.ts';
-import { restorePaste } from '../../server/src/formats/notes/restorePaste.ts';
+import { placeIn } from '../../server/src/formats/paste/pastedLine.ts';
+import { restorePaste } from '../../server/src/formats/paste/restorePaste.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { diagnose, serverLog } from '../support/diagnosis.ts';
 import { FORMS, retype, wrapAtWords } from '../support/retype.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { allLogs } from '../../server/src/features/merge/allLogs.ts';
+import { allLogs } from '../../server/src/features/allLogs/allLogs.ts';
 import { genericLog } from '../../server/src/formats/timed/index.ts';
 import { readSyslogLine } from '../../server/src/log/syslogHeader.ts';
 import { snapshotIn } from '../features/merge/support.ts';

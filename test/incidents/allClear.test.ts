@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { pack } from 'tar-stream';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { diagnose, ensemble, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { snapshotOf } from '../support/recordedRuns.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
 import { withWhatHappenedAround } from '../../server/src/features/correlate/correlateInEnsemble.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import type { CorrelateParams } from '../../server/src/protocol/correlation.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import { oneOf, randomInt, seeded } from '../log/random.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { rules } from '../../server/src/diagnosis/rules/index.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
 import { timeline } from '../../server/src/features/timeline/timeline.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import {
   diagnose,
@@ -16,8 +16,8 @@ import {
   starts,
 } from '../support/diagnosis.ts';
 import { vote } from '../support/peerLines.ts';
-import { dropsOut, logsWith } from '../support/recurringDropouts.ts';
 import { snapshotOf } from '../support/recordedRuns.ts';
+import { dropsOut, logsWith } from '../support/recurringDropouts.ts';
 
 const CONFIG = `tickTime=2000\nsyncLimit=5\n${[1, 2, 3].map((id) => `server.${id}=10.0.0.${id}:2888:3888\n`).join('')}`;
 const TIMED_OUT = 'java.net.SocketTimeoutException: Read timed out';

@@ -5,7 +5,7 @@ import { describe, it } from 'node:test';
 import { audit } from '../../scripts/audit/audit.ts';
 import { readCollection } from '../../scripts/audit/collection.ts';
 import { reductionsOf } from '../../scripts/lab/chaos/reductions.mjs';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import type { Incident, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';

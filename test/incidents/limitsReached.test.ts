@@ -2,10 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
-import { allLogs } from '../../server/src/features/merge/allLogs.ts';
+import { allLogs } from '../../server/src/features/allLogs/allLogs.ts';
 import { discover } from '../../server/src/files/discover.ts';
 import type { LogFile } from '../../server/src/files/logFile.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { stamp } from '../../server/src/log/instant.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Files } from '../support/diagnosis.ts';

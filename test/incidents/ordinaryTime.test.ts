@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import { instant } from '../../server/src/log/instant.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';

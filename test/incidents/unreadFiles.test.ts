@@ -3,14 +3,14 @@ import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it, type TestContext } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { TempFile } from '../../server/src/files/archives/tempFile.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { diagnose, ensemble, runs, serverLog } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
+import { tarball } from '../support/tarball.ts';
 import { runCli } from '../support/terminal.ts';
 import { createWorkspace } from '../support/workspace.ts';
-import { tarball } from '../support/tarball.ts';
 
 const snapshotOf = (folder: LogFolder): Promise<Snapshot> => createWorkspace(folder).snapshot();
 

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { nodes } from '../../server/src/features/servers/nodes.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import type { Span } from '../../server/src/log/instant.ts';
 import { filesOfRun, RECORDED_RUNS, snapshotOf } from '../support/recordedRuns.ts';
 

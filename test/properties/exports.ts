@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { convertJson, convertLines, writeLog } from '../../server/src/files/archives/exportedLog.ts';
 import { Damaged } from '../../server/src/decoders/unpack/limits.ts';
+import { convertJson, convertLines, writeLog } from '../../server/src/files/exports/exportedLog.ts';
 import { damagedText } from './damagedLogs.ts';
 import { type Property, property } from './property.ts';
 

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { type HostActions, hostActionsBefore } from '../../server/src/facts/actions/hostActions.ts';
-import { incidents as listIncidents } from '../../server/src/features/incidents/incidents.ts';
-import { prepareProblems } from '../../server/src/features/incidents/problems.ts';
-import { faultsOf, troublesOf } from '../../server/src/features/verdict/faults.ts';
-import { nameActions } from '../../server/src/features/verdict/precedingActions.ts';
-import { incidentsBehind } from '../../server/src/features/verdict/verdict.ts';
+import { incidents as listIncidents } from '../../server/src/findings/list/incidents.ts';
+import { prepareProblems } from '../../server/src/findings/list/problems.ts';
+import { faultsOf, troublesOf } from '../../server/src/findings/verdict/faults.ts';
+import { nameActions } from '../../server/src/findings/verdict/precedingActions.ts';
+import { incidentsBehind } from '../../server/src/findings/verdict/verdict.ts';
 import { findIncidents } from '../../server/src/incidents/incidents.ts';
 import { randomFrom } from '../support/noisyLogs.mjs';
 import { listCases, withRecording } from '../support/recordings.ts';

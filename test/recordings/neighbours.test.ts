@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { isOnlyProcessEnd } from '../../server/src/diagnosis/traits.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { categoryOf, isUnknownCause } from '../../server/src/protocol/causeTraits.ts';
 import type { Incident, Problem } from '../../server/src/protocol/incidents.ts';
 import { snapshotOfText } from '../../server/src/workspace/pastedText.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { withRecording } from '../support/recordings.ts';
 import { linesIn, snapshotIn, someRecordings, writeLike } from './collected.ts';
 

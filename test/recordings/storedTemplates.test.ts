@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { storedTemplateTest } from '../../server/src/features/merge/storedFilters.ts';
+import { storedTemplateTest } from '../../server/src/features/allLogs/storedFilters.ts';
 import { listsBy } from '../../server/src/log/listsBy.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';

@@ -1,5 +1,5 @@
-import type { History, Moment } from '../../server/src/facts/history/history.ts';
-import { runsWhere } from '../../server/src/facts/history/history.ts';
+import type { History, Moment } from '../../server/src/facts/state/history/history.ts';
+import { runsWhere } from '../../server/src/facts/state/history/history.ts';
 import type { Known } from '../../server/src/log/known.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import type { Certainty, IncidentCause, IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
+import { openForDiagnosis } from '../../server/src/terminal/openPaths.ts';
+import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { namesMissingIn } from './adviceNames.ts';
 import { applyDamage, type DamageName, DAMAGES } from './damage.ts';
 import { checkDataSafety } from './dataSafety.ts';
 import { checkGuess } from './guesses.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
-import { openForDiagnosis } from '../../server/src/terminal/openPaths.ts';
-import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { LogFolder } from './logFolder.ts';
 import { padLogs } from './padding.ts';
 import { runCli } from './terminal.ts';

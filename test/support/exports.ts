@@ -1,6 +1,6 @@
 import { Damaged } from '../../server/src/decoders/unpack/limits.ts';
-import { type Converter, writeLog } from '../../server/src/files/archives/exportedLog.ts';
-import { exportKindOf } from '../../server/src/files/archives/exports.ts';
+import { type Converter, writeLog } from '../../server/src/files/exports/exportedLog.ts';
+import { exportKindOf } from '../../server/src/files/exports/exports.ts';
 import { textSource } from '../../server/src/reading/source/byteSource.ts';
 import type { Files } from './diagnosis.ts';
 import { isServerLog } from './recordedRuns.ts';

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import { type LineSource, tokenAt } from '../../server/src/features/document/lineSource.ts';
 import type { HoverContext, HoverSessions } from '../../server/src/features/hover/context.ts';
 import { hover } from '../../server/src/features/hover/hover.ts';
-import { withDisruptions } from '../../server/src/features/sessions/disruptions.ts';
 import { sessionAnswer } from '../../server/src/features/sessions/session.ts';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
+import { withDisruptions } from '../../server/src/findings/clients/disruptions.ts';
+import { type LineSource, tokenAt } from '../../server/src/log/lineSource.ts';
 import { clocksOf } from '../../server/src/workspace/clocks/zones.ts';
 import { dateLogs } from '../../server/src/workspace/dating/dating.ts';
 import { DEFAULT_SETTINGS, type Settings } from '../../server/src/workspace/settings.ts';

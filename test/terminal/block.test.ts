@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { useLineWidth } from '../../server/src/features/render/text.ts';
+import { useLineWidth } from '../../server/src/output/text.ts';
 import { listCases, withRecording } from '../support/recordings.ts';
 import { runCli } from '../support/terminal.ts';
 

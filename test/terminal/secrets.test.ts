@@ -1,8 +1,8 @@
 // No part of a generated secret is in any text that is meant to be shared, wherever that text is cut.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { editorPage } from '../../server/src/features/page/editorPage.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
 import { localAssistant } from '../support/assistant.ts';
 import type { Files } from '../support/diagnosis.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
-import { useLineWidth } from '../../server/src/features/render/text.ts';
-import { fitToWidth } from '../../server/src/features/render/wrap.ts';
+import { useLineWidth } from '../../server/src/output/text.ts';
+import { fitToWidth } from '../../server/src/output/wrap.ts';
 import { textWidth } from '../../server/src/protocol/textWidth.ts';
 import { COMMANDS, help } from '../../server/src/terminal/help.ts';
 import { LogFolder } from '../support/logFolder.ts';

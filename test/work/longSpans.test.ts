@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { buildReport } from '../../server/src/features/report/report.ts';
 import { timeline } from '../../server/src/features/timeline/timeline.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogText } from '../../server/src/files/recogniseLog.ts';
 import { recordsInSpans } from '../../server/src/files/recordsInSpans.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { stamp } from '../../server/src/log/instant.ts';
 import type { LogRecord } from '../../server/src/log/record.ts';
 import { zookeeperLine } from '../support/lines.ts';

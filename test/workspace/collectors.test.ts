@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { allLogs } from '../../server/src/features/merge/allLogs.ts';
+import { collected, COLLECTORS, type ProgramLog } from '../../scripts/cases/collectors.ts';
+import { allLogs } from '../../server/src/features/allLogs/allLogs.ts';
 import { notedLines } from '../../server/src/features/notes/notedLines.ts';
 import type { Dialect } from '../../server/src/log/format.ts';
 import { scanLog } from '../../server/src/passes/scanLog.ts';
@@ -15,7 +16,6 @@ import {
   SECOND_SESSION,
   serversWithSessions,
 } from '../support/clientLogs.ts';
-import { collected, COLLECTORS, type ProgramLog } from '../../scripts/cases/collectors.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { tarball } from '../support/tarball.ts';
 import { runCli } from '../support/terminal.ts';

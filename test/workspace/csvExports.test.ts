@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { convertCsv } from '../../server/src/files/archives/exportedLog.ts';
+import { convertCsv } from '../../server/src/files/exports/exportedLog.ts';
 import { convertedText, isExport } from '../support/exports.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';

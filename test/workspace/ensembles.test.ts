@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
 import { explainSessionId } from '../../server/src/features/sessions/session.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { type Files, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { allLogs } from '../../server/src/features/merge/allLogs.ts';
+import { allLogs } from '../../server/src/features/allLogs/allLogs.ts';
 import {
   FIRST_SESSION,
   javaConnects,

@@ -3,7 +3,7 @@ import { truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { convertJson, convertLines } from '../../server/src/files/archives/exportedLog.ts';
+import { convertJson, convertLines } from '../../server/src/files/exports/exportedLog.ts';
 import {
   bundleRequests,
   type Correlation,

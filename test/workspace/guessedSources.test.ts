@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { withDates } from '../../server/src/formats/layouts/journalModes.ts';
+import { withDates } from '../../server/src/formats/exports/journalModes.ts';
 import { ensemble, type Files, follows, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';

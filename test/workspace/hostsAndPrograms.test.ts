@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { hasLabelIn } from '../../server/src/features/merge/sources.ts';
+import { hasLabelIn } from '../../server/src/features/allLogs/sources.ts';
 import { gcLogUntil } from '../support/clientLogs.ts';
 import { type Files, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { posix } from 'node:path';
 import { describe, it } from 'node:test';
 import { correlate } from '../../server/src/features/correlate/correlate.ts';
-import { incidents } from '../../server/src/features/incidents/incidents.ts';
+import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { offsetChanges } from '../../server/src/log/offsetChanges.ts';
 import { formatOffset, offsetMinutes } from '../../server/src/log/zone.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';

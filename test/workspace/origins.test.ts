@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { allDatedLogs, hasLabelIn } from '../../server/src/features/merge/sources.ts';
+import { allDatedLogs, hasLabelIn } from '../../server/src/features/allLogs/sources.ts';
 import { originOf } from '../../server/src/workspace/origin.ts';
 import type { Snapshot } from '../../server/src/workspace/snapshot.ts';
 import { gcLogUntil, javaConnects, kafkaLog, logWriter, serversWithSessions } from '../support/clientLogs.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { convertJson, writeLog } from '../../server/src/files/archives/exportedLog.ts';
+import { convertJson, writeLog } from '../../server/src/files/exports/exportedLog.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 import type { Files } from '../support/diagnosis.ts';
 import { EXPORTS, type LineEvent, lineEvents } from '../support/exports.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { clusterTimeline } from '../../server/src/facts/history/clusterTimeline.ts';
-import { historyOf } from '../../server/src/facts/history/history.ts';
 import { clusterOfRoles } from '../../server/src/facts/readCluster.ts';
+import { clusterTimeline } from '../../server/src/facts/state/history/clusterTimeline.ts';
+import { historyOf } from '../../server/src/facts/state/history/history.ts';
 import { follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { createWorkspace } from '../support/workspace.ts';

@@ -3,10 +3,10 @@ import { type ServerMetrics, serverMetrics } from '../facts/attachments/serverMe
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { finalExitCodeOf } from '../facts/containers/finalEnds.ts';
 import { containerOfClient } from '../facts/containers/otherContainers.ts';
-import { finalStateOf } from '../facts/history/history.ts';
 import { formatServerList } from '../facts/names.ts';
 import { isQuorum, isQuorumWithout } from '../facts/quorum.ts';
 import { type Installation, installationOf, installationWithoutLog } from '../facts/setup/installation.ts';
+import { finalStateOf } from '../facts/state/history/history.ts';
 import { type DataState, dataStateOf } from '../facts/storage/dataStates.ts';
 import { cached } from '../log/cached.ts';
 import { type Distribution, distributionOf } from './distributions.ts';

@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import type { History } from '../facts/history/history.ts';
+import type { History } from '../facts/state/history/history.ts';
 import { cached } from '../log/cached.ts';
 import type { Instant } from '../log/instant.ts';
 import { merged } from '../log/merged.ts';

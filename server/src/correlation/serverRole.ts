@@ -1,8 +1,8 @@
 import { t } from '#translate';
 import { isServing } from '../facts/cluster.ts';
-import type { History, Moment } from '../facts/history/history.ts';
-import type { State } from '../facts/history/serverHistory.ts';
 import { serverName } from '../facts/names.ts';
+import type { History, Moment } from '../facts/state/history/history.ts';
+import type { State } from '../facts/state/history/serverHistory.ts';
 import { type Instant, instant, type Span } from '../log/instant.ts';
 import { type MemberAt, roleLabel } from '../protocol/member.ts';
 import { withUnknownEnds } from '../workspace/nodes/deaths.ts';

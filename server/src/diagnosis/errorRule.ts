@@ -1,24 +1,24 @@
 import { t } from '#translate';
 import { directoryNames } from '../advice/data.ts';
 import type { Deployment } from '../advice/deployment.ts';
-import { crashLoopStartOf } from '../facts/kubernetes/crashLoops.ts';
-import { podOf, serverContainerOf } from '../facts/kubernetes/pods.ts';
-import { instant } from '../log/instant.ts';
-import { type Failure, statesFailure } from '../zookeeper/exceptions/failure.ts';
 import { isInFile, quotedLine, type RawLine } from '../facts/attachments/attachments.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { type ConsoleOutput, consoleOutputs, lastOutputOf } from '../facts/ends/consoleOutput.ts';
 import { parseLineTime } from '../facts/ends/parseLineTime.ts';
 import { type Evidence, asEvidence } from '../facts/evidence.ts';
+import { crashLoopStartOf } from '../facts/kubernetes/crashLoops.ts';
+import { podOf, serverContainerOf } from '../facts/kubernetes/pods.ts';
 import { capitalised, serverName } from '../facts/names.ts';
 import {
   errorsAtOnset,
   errorsDuring,
   type FatalError,
   isErrorSuperseded,
-} from '../facts/outages/fatalErrors.ts';
-import type { ServerOutage } from '../facts/outages/outages.ts';
+} from '../facts/state/outages/fatalErrors.ts';
+import type { ServerOutage } from '../facts/state/outages/outages.ts';
+import { instant } from '../log/instant.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
+import { type Failure, statesFailure } from '../zookeeper/exceptions/failure.ts';
 import type { Finding, ProblemFinding, Rule, RuleTraits } from './rule.ts';
 
 /** An error that a rule recognised. */

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { presentSentences, sentences } from '../advice/step.ts';
 import type { Cluster } from '../facts/cluster.ts';
-import type { ServerOutage } from '../facts/outages/outages.ts';
+import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
 import type { Diagnosed, Finding, Guess, ProblemFinding, SessionFinding } from './rule.ts';

@@ -1,8 +1,8 @@
 // A cause begins no earlier than its evidence: a start that fails does not explain the time before that start.
 import { t } from '#translate';
 import { capitalised, serverName } from '../facts/names.ts';
-import { failedStarts } from '../facts/outages/failedStarts.ts';
-import { periodsBegunIn } from '../facts/roles/periods.ts';
+import { failedStarts } from '../facts/state/outages/failedStarts.ts';
+import { periodsBegunIn } from '../facts/state/roles/periods.ts';
 import type { Instant } from '../log/instant.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Diagnosed, DiagnosedOutage, ProblemFinding } from './rule.ts';

@@ -3,12 +3,12 @@ import { afterNewStart } from '../advice/repaired.ts';
 import { formatAnswerTime } from '../facts/clocks/answerZone.ts';
 import { type Cluster, isServing, type Server } from '../facts/cluster.ts';
 import { capitalised, serverName } from '../facts/names.ts';
-import { failedStarts, failsToStartNow } from '../facts/outages/failedStarts.ts';
-import type { ServerOutage } from '../facts/outages/outages.ts';
-import { gotFurther, hasLongLastRun, pendingStart } from '../facts/outages/runs.ts';
-import { leaderDuring, leadershipOverlaps } from '../facts/roles/leaders.ts';
-import { nextPeriod, periodsBegunIn } from '../facts/roles/periods.ts';
 import { configLine } from '../facts/setup/settings.ts';
+import { failedStarts, failsToStartNow } from '../facts/state/outages/failedStarts.ts';
+import type { ServerOutage } from '../facts/state/outages/outages.ts';
+import { gotFurther, hasLongLastRun, pendingStart } from '../facts/state/outages/runs.ts';
+import { leaderDuring, leadershipOverlaps } from '../facts/state/roles/leaders.ts';
+import { nextPeriod, periodsBegunIn } from '../facts/state/roles/periods.ts';
 import type { Diagnosed, Finding, Repair } from './rule.ts';
 import { traitsOf } from './traits.ts';
 

@@ -2,8 +2,8 @@ import type { Advice, Sentences } from '../advice/step.ts';
 import type { Cluster, Server, ServerPause } from '../facts/cluster.ts';
 import type { Evidence } from '../facts/evidence.ts';
 import type { Sides } from '../facts/links/sides.ts';
-import type { ServerOutage } from '../facts/outages/outages.ts';
 import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
+import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import type { Instant, Interval } from '../log/instant.ts';
 import type { CauseCategory, Certainty, IncidentCause, LineLocation } from '../protocol/incidents.ts';
 

@@ -7,10 +7,10 @@ import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
 import type { ContainerEnd, StatedContainer } from './containers/containers.ts';
-import type { Coverage, LogCoverage } from './history/logCoverage.ts';
 import type { KubernetesFile } from './kubernetes/files.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
 import type { Omissions } from './omissions.ts';
+import type { Coverage, LogCoverage } from './state/history/logCoverage.ts';
 
 /** The timing of a server with the usual tickTime of 2000 and syncLimit of 5. */
 export const USUAL_TIMING = { timeoutMs: 10_000, pingMs: 1_000 };

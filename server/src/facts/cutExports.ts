@@ -4,13 +4,13 @@ import { fileOf } from '../files/partAt.ts';
 import { cached } from '../log/cached.ts';
 import type { Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
-import type { Certainty } from '../protocol/incidents.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
+import type { Certainty } from '../protocol/incidents.ts';
 import { MINUTE_MS } from '../protocol/units.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Cluster } from './cluster.ts';
 import { serverName } from './names.ts';
-import type { ServerOutage } from './outages/outages.ts';
+import type { ServerOutage } from './state/outages/outages.ts';
 
 /** A start or an election may take this long without any fault, in ms. */
 const MARGIN_MS = MINUTE_MS;

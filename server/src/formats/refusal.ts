@@ -1,11 +1,11 @@
 import { t } from '#translate';
 import { cached } from '../log/cached.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
-import { unknownJsonText } from './layouts/exportTexts.ts';
-import { journalModeAdvice } from './layouts/journalModes.ts';
-import { hasMessageName } from './layouts/json.ts';
-import { isJsonExport } from './layouts/jsonExport.ts';
+import { unknownJsonText } from './exports/exportTexts.ts';
+import { journalModeAdvice } from './exports/journalModes.ts';
+import { isJsonExport } from './exports/jsonExport.ts';
 import { resolveDayMonthOrder } from './layouts/dates.ts';
+import { hasMessageName } from './layouts/json.ts';
 import { promptOn } from './notes/prompts.ts';
 import { learnEpochPosition } from './timed/epochPosition.ts';
 import { findDate, findTime } from './timed/findDate.ts';

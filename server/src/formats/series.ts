@@ -1,7 +1,7 @@
 import type { FileHead, Recognition } from '../log/format.ts';
+import { assumeOtherProgram, isOfOtherProgram } from './paste/recognise.ts';
 import type { FormatVerdict } from './recognised.ts';
 import { identifyingTexts } from './sourceSampler.ts';
-import { assumeOtherProgram, isOfOtherProgram } from './tolerant/index.ts';
 import { hasServerSign } from './zookeeper/serverSigns.ts';
 
 // Another program may leave thousands of rotated files. Asking every format about each of them takes longer than

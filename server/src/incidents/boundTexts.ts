@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import type { Cluster } from '../facts/cluster.ts';
-import { type Absence, absenceOf } from '../facts/history/absence.ts';
-import { STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
+import { type Absence, absenceOf } from '../facts/state/history/absence.ts';
+import { STATE_TOLERANCE_MS } from '../facts/state/history/coverage.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { GroupedIncident } from './classify.ts';
 

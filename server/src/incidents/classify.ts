@@ -1,9 +1,9 @@
 import { type Diagnosed, type DiagnosedOutage, type Finding, firstAtFault } from '../diagnosis/rule.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
-import { absenceOf } from '../facts/history/absence.ts';
 import type { Rollout } from '../facts/kubernetes/rollouts.ts';
-import { peerReportOf } from '../facts/outages/outages.ts';
 import { lacksQuorumWithout } from '../facts/quorum.ts';
+import { absenceOf } from '../facts/state/history/absence.ts';
+import { peerReportOf } from '../facts/state/outages/outages.ts';
 import { countBelow } from '../log/bisect.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import type { Writer } from '../protocol/correlation.ts';

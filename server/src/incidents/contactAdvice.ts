@@ -16,7 +16,7 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import type { Sides } from '../facts/links/sides.ts';
 import { formatServerList } from '../facts/names.ts';
-import { peerReportOf } from '../facts/outages/outages.ts';
+import { peerReportOf } from '../facts/state/outages/outages.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
 import { distinctServers } from './outageTexts.ts';

@@ -6,7 +6,7 @@ import type { Cluster } from '../facts/cluster.ts';
 import { finalExitCodeOf, hasFailedAtEnd } from '../facts/containers/finalEnds.ts';
 import { strayExitsOf } from '../facts/containers/strayExits.ts';
 import { formatNameList, formatServerList } from '../facts/names.ts';
-import type { ServerOutage } from '../facts/outages/outages.ts';
+import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 
 const MAX_STRAYS = 5;

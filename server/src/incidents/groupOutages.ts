@@ -1,12 +1,12 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { isNetworkFault } from '../diagnosis/traits.ts';
 import { type Cluster, isSameEpoch, isVoter } from '../facts/cluster.ts';
-import { whileMember } from '../facts/history/memberOutages.ts';
 import { linesOf } from '../facts/links/dropouts.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
-import { peerReportOf } from '../facts/outages/outages.ts';
 import { isQuorumWithout } from '../facts/quorum.ts';
-import { hasLeaderAt } from '../facts/roles/leaders.ts';
+import { whileMember } from '../facts/state/history/memberOutages.ts';
+import { peerReportOf } from '../facts/state/outages/outages.ts';
+import { hasLeaderAt } from '../facts/state/roles/leaders.ts';
 import { type Instant, instant, type Interval } from '../log/instant.ts';
 
 /** Outages that belong together, in the order in which they began. */

@@ -1,11 +1,11 @@
 import { t } from '#translate';
 import { type Cluster, isPartlyLogged, isServing, type Server } from '../facts/cluster.ts';
-import { absenceOf } from '../facts/history/absence.ts';
-import { MAX_VOTE_GAP_MS, STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
-import { endsWithRemoval } from '../facts/history/memberOutages.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
-import { isLongSearch, peerReportOf } from '../facts/outages/outages.ts';
-import { processIn } from '../facts/roles/inferredRoles.ts';
+import { absenceOf } from '../facts/state/history/absence.ts';
+import { MAX_VOTE_GAP_MS, STATE_TOLERANCE_MS } from '../facts/state/history/coverage.ts';
+import { endsWithRemoval } from '../facts/state/history/memberOutages.ts';
+import { isLongSearch, peerReportOf } from '../facts/state/outages/outages.ts';
+import { processIn } from '../facts/state/roles/inferredRoles.ts';
 import type { Span } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';

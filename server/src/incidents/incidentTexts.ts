@@ -5,8 +5,8 @@ import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { isNetworkFault } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
-import { lastFailure } from '../facts/outages/failedStarts.ts';
 import { isOnlyGcLogs } from '../facts/pauses/gcOnlyServers.ts';
+import { lastFailure } from '../facts/state/outages/failedStarts.ts';
 import { writerText } from '../facts/storage/writes.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Incident } from '../protocol/incidents.ts';
@@ -19,7 +19,6 @@ import { type Impact, quorumImpact, recoveryImpact, withoutRedundant } from './i
 import { exitDuringOutageText, joinFailureOf, otherFaultStatements } from './joinFailureTexts.ts';
 import { lostQuorumHeadline } from './lostQuorum.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
-import { laterFailureText } from './rollouts.ts';
 import {
   causeSentence,
   distinctServers,
@@ -29,6 +28,7 @@ import {
   verbPhraseOf,
   wasRestarted,
 } from './outageTexts.ts';
+import { laterFailureText } from './rollouts.ts';
 import {
   asBrief,
   asContext,

@@ -1,8 +1,8 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { isSlowFsync, mayDamageData } from '../diagnosis/traits.ts';
 import type { Cluster } from '../facts/cluster.ts';
-import { isUnidentified, mayFollowFrom } from '../facts/outages/excerptOutages.ts';
-import { MAX_DROPOUT_GAP_MS } from '../facts/outages/lostConnections.ts';
+import { isUnidentified, mayFollowFrom } from '../facts/state/outages/excerptOutages.ts';
+import { MAX_DROPOUT_GAP_MS } from '../facts/state/outages/lostConnections.ts';
 import { findCausingSlowFsync, spanOfFsync } from '../facts/storage/slowFsync.ts';
 import { instant } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';

@@ -4,9 +4,9 @@ import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import { lostConnection } from '../diagnosis/rules/unknown/lostConnection.ts';
 import { isNetworkFault } from '../diagnosis/traits.ts';
 import { type Cluster, isVoter } from '../facts/cluster.ts';
-import { isInOwnLog } from '../facts/outages/outages.ts';
-import { leaderDuring } from '../facts/roles/leaders.ts';
-import { periodsBegunIn } from '../facts/roles/periods.ts';
+import { isInOwnLog } from '../facts/state/outages/outages.ts';
+import { leaderDuring } from '../facts/state/roles/leaders.ts';
+import { periodsBegunIn } from '../facts/state/roles/periods.ts';
 import { instant } from '../log/instant.ts';
 import type { OutageGroup } from './groupOutages.ts';
 

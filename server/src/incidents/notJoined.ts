@@ -1,7 +1,7 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import type { Cluster } from '../facts/cluster.ts';
-import { haveOverlap } from '../facts/outages/allOutages.ts';
-import { leaderDuring } from '../facts/roles/leaders.ts';
+import { haveOverlap } from '../facts/state/outages/allOutages.ts';
+import { leaderDuring } from '../facts/state/roles/leaders.ts';
 import { instant } from '../log/instant.ts';
 import type { GroupedIncident } from './classify.ts';
 

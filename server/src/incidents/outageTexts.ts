@@ -5,7 +5,7 @@ import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
 import { isSlowFsync } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
-import { periodBegunBy, periodsBegunIn } from '../facts/roles/periods.ts';
+import { periodBegunBy, periodsBegunIn } from '../facts/state/roles/periods.ts';
 import { listsBy } from '../log/listsBy.ts';
 import type { Statement } from '../protocol/statements.ts';
 import type { DiagnosedIncident } from './classify.ts';

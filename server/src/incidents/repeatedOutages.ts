@@ -1,6 +1,6 @@
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
-import { wasReadOnResume } from '../facts/history/lateNotice.ts';
-import { haveOverlap } from '../facts/outages/allOutages.ts';
+import { wasReadOnResume } from '../facts/state/history/lateNotice.ts';
+import { haveOverlap } from '../facts/state/outages/allOutages.ts';
 import type { OutageGroup } from './groupOutages.ts';
 
 /** Drops the outages that repeat another one, where only their causes show that. */

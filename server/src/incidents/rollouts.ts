@@ -15,8 +15,8 @@ import {
   serversOfRollout,
 } from '../facts/kubernetes/rollouts.ts';
 import { serverName } from '../facts/names.ts';
-import { isWait } from '../facts/outages/joining.ts';
 import { clientsOf } from '../facts/sessions/clientLogs.ts';
+import { isWait } from '../facts/state/outages/joining.ts';
 import type { Span } from '../log/instant.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { type MainCause, mainCauseOf, serversWithCause } from './mainCause.ts';

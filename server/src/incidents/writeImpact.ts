@@ -1,8 +1,8 @@
 import { isSlowFsync } from '../diagnosis/traits.ts';
 import { isPartlyLogged, isVoter, type Server } from '../facts/cluster.ts';
-import { STATE_TOLERANCE_MS } from '../facts/history/coverage.ts';
-import { type History, type Phase, outagesIn, runsWhere } from '../facts/history/history.ts';
-import { isLongSearch, peerReportOf } from '../facts/outages/outages.ts';
+import { STATE_TOLERANCE_MS } from '../facts/state/history/coverage.ts';
+import { type History, type Phase, outagesIn, runsWhere } from '../facts/state/history/history.ts';
+import { isLongSearch, peerReportOf } from '../facts/state/outages/outages.ts';
 import { countBelow } from '../log/bisect.ts';
 import { type Span, totalMs } from '../log/instant.ts';
 import { type DiagnosedIncident, type GroupedIncident, kindByRole } from './classify.ts';

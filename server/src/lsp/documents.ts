@@ -1,7 +1,6 @@
 import { t } from '#translate';
 import { TextDocuments } from 'vscode-languageserver/node';
 import { TextDocument } from 'vscode-languageserver-textdocument';
-import type { LineSource } from '../features/document/lineSource.ts';
 import type { OpenTexts } from '../files/catalogue.ts';
 import { readOnlyIds } from '../files/excerpts/notesLog.ts';
 import { isFromOtherProgram, isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
@@ -11,6 +10,7 @@ import { cached } from '../log/cached.ts';
 import type { Clock } from '../log/clock.ts';
 import { withPlainSpaces } from '../log/copiedText.ts';
 import type { Dialect } from '../log/format.ts';
+import type { LineSource } from '../log/lineSource.ts';
 import { parseSliceUri, type Slice } from '../protocol/documentUris.ts';
 import { quotesIds } from '../protocol/notes.ts';
 import { waitUpTo } from '../reading/promises.ts';

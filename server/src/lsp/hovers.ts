@@ -7,17 +7,17 @@ import {
   MarkupContent,
   type Position,
 } from 'vscode-languageserver/node';
-import { tokenAt } from '../features/document/lineSource.ts';
 import { findCauseOf, withCause } from '../features/hover/cause.ts';
 import type { HoverContext } from '../features/hover/context.ts';
 import { hover, zoneIndependentHover } from '../features/hover/hover.ts';
 import { queryOtherLogs } from '../features/hover/queryOtherLogs.ts';
-import { pathAt } from '../features/navigation/znodePaths.ts';
-import { copyFilterLink, copyLink, correlateLink, referencesLink } from '../features/text/markdown.ts';
-import { plainText, tablesAsLists } from '../features/text/plainText.ts';
 import { cached } from '../log/cached.ts';
+import { tokenAt } from '../log/lineSource.ts';
+import { copyFilterLink, copyLink, correlateLink, referencesLink } from '../output/markdownText.ts';
+import { plainText, tablesAsLists } from '../output/plainText.ts';
 import { parseSliceUri } from '../protocol/documentUris.ts';
 import type { ListedFinding } from '../protocol/incidents.ts';
+import { pathAt } from '../search/znodePaths.ts';
 import { TooManyFiles } from '../workspace/workspace.ts';
 import type { Context } from './context.ts';
 import {

@@ -1,6 +1,6 @@
-import { rankingOf } from '../features/findings/groups.ts';
-import { incidents } from '../features/incidents/incidents.ts';
 import { orBackupUri } from '../files/captures/dataFileUris.ts';
+import { rankingOf } from '../findings/groups.ts';
+import { incidents } from '../findings/list/incidents.ts';
 import type { IncidentsAnswer, IncidentsParams, IncidentsWithUnassigned } from '../protocol/index.ts';
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';

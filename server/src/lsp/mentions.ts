@@ -11,23 +11,23 @@ import {
   type WorkDoneProgressReporter,
 } from 'vscode-languageserver/node';
 import { hasSockets } from '../correlation/connections/followConnection.ts';
-import { tokenAt } from '../features/document/lineSource.ts';
 import { connectionAt, type ConnectionOfAddress } from '../features/navigation/connectionAt.ts';
 import { referencesOfConnection } from '../features/navigation/connectionReferences.ts';
 import { definition } from '../features/navigation/definition.ts';
 import { documentHighlights } from '../features/navigation/documentHighlights.ts';
 import { referencesInNotes } from '../features/navigation/notesReferences.ts';
+import { toSliceLocations } from '../features/slices/sliceLocations.ts';
+import type { LogFile } from '../files/logFile.ts';
+import { tokenAt } from '../log/lineSource.ts';
 import {
   alignedWithLine,
   decodedLogsToSearch,
   findReferences,
   logsToSearch,
   MAX_REFERENCES,
-} from '../features/navigation/references.ts';
-import { searchTargetOf, searchTargetOfPath } from '../features/navigation/searchTarget.ts';
-import { pathAt } from '../features/navigation/znodePaths.ts';
-import { toSliceLocations } from '../features/slices/sliceLocations.ts';
-import type { LogFile } from '../files/logFile.ts';
+} from '../search/references.ts';
+import { searchTargetOf, searchTargetOfPath } from '../search/searchTarget.ts';
+import { pathAt } from '../search/znodePaths.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import type { Context } from './context.ts';
 import { type DocumentInLog, documentInLog, withClock } from './documents.ts';

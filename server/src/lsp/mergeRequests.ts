@@ -1,9 +1,9 @@
+import { allLogs } from '../features/allLogs/allLogs.ts';
+import { familyTemplate } from '../features/allLogs/familyTemplate.ts';
+import { locateRecord, logLine, recordText } from '../features/allLogs/logLine.ts';
+import { type MergedLogs, newRows } from '../features/allLogs/newRows.ts';
+import { isInRawSamples } from '../features/allLogs/rawSamples.ts';
 import { withLineOnDisk } from '../features/correlate/lineOnDisk.ts';
-import { locateRecord, logLine, recordText } from '../features/logs/logLine.ts';
-import { allLogs } from '../features/merge/allLogs.ts';
-import { familyTemplate } from '../features/merge/familyTemplate.ts';
-import { type MergedLogs, newRows } from '../features/merge/newRows.ts';
-import { isInRawSamples } from '../features/merge/rawSamples.ts';
 import { newEntries } from '../features/notes/newEntries.ts';
 import { notedLines } from '../features/notes/notedLines.ts';
 import { fromSliceToLog } from '../features/slices/sliceOrigin.ts';

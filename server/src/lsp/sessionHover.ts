@@ -1,11 +1,11 @@
 import type { Hover, Position } from 'vscode-languageserver/node';
-import { tokenAt } from '../features/document/lineSource.ts';
 import type { HoverSessions } from '../features/hover/context.ts';
 import { explainSession } from '../features/hover/session.ts';
-import { MAX_ANALYSED_BYTES, withDisruptions } from '../features/sessions/disruptions.ts';
 import { sessionAnswer } from '../features/sessions/session.ts';
-import { copyLink, correlateLink, historyLink, referencesLink } from '../features/text/markdown.ts';
+import { MAX_ANALYSED_BYTES, withDisruptions } from '../findings/clients/disruptions.ts';
 import { cached } from '../log/cached.ts';
+import { tokenAt } from '../log/lineSource.ts';
+import { copyLink, correlateLink, historyLink, referencesLink } from '../output/markdownText.ts';
 import type { SessionAnswer } from '../protocol/session.ts';
 import type { SessionCatalogue } from '../workspace/sessions/sessionCatalogue.ts';
 import type { Context } from './context.ts';

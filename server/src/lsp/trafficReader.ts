@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import type { Connection } from 'vscode-languageserver/node';
-import { isSmallEnoughToAnalyse } from '../features/sessions/disruptions.ts';
+import { isSmallEnoughToAnalyse } from '../findings/clients/disruptions.ts';
 import { findIncidents } from '../incidents/incidents.ts';
 import type { FullScan, TrafficReader } from '../workspace/deferredTraffic.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';

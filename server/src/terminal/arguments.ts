@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
-import type { ContextSize } from '../features/merge/context.ts';
-import { FILTER_LEVELS, type LogFilter, parseLevel, type TextPattern } from '../protocol/merged.ts';
-import { canonicalZone } from '../log/zone.ts';
+import type { ContextSize } from '../features/allLogs/context.ts';
 import { TRANSLATED, useLanguage } from '../language.ts';
+import { canonicalZone } from '../log/zone.ts';
+import { FILTER_LEVELS, type LogFilter, parseLevel, type TextPattern } from '../protocol/merged.ts';
 import { DEFAULT_SETTINGS, parseOffset, type Settings } from '../workspace/settings.ts';
 
 /** A usage error or unreadable input. It is reported as one line on stderr, with exit code 2. */

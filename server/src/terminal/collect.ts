@@ -5,7 +5,7 @@ import { collectNamespace, currentContext } from '../collect/kubernetes.ts';
 import { ProgramError } from '../collect/program.ts';
 import { createFolder, saveNew } from '../collect/save.ts';
 import { collectHost, quoteWord, readScript } from '../collect/ssh.ts';
-import { fitToWidth } from '../features/render/wrap.ts';
+import { fitToWidth } from '../output/wrap.ts';
 import { COLLECTION_MARKER } from '../protocol/collect.ts';
 import { formatDataSize } from '../protocol/dataSize.ts';
 import { visibleText } from '../protocol/visibleText.ts';

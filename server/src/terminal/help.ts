@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import { fitToWidth, wrapText } from '../features/render/wrap.ts';
+import { fitToWidth, wrapText } from '../output/wrap.ts';
 import { padToWidth } from '../protocol/textWidth.ts';
 
 /** The arguments and the description of each command. `docs/reference/options.md` repeats them. */

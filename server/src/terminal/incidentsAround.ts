@@ -1,9 +1,9 @@
 import { t } from '#translate';
 import { INCIDENT_EFFECTS_MS } from '../features/correlate/findingAt.ts';
 import { nearestFinding } from '../features/correlate/nearestFinding.ts';
-import { prepareForDisplay } from '../features/render/prepareForDisplay.ts';
 import { instant, type Span } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
+import { prepareForDisplay } from '../output/prepareForDisplay.ts';
 import type { IncidentsAnswer } from '../protocol/incidents.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 

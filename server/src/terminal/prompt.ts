@@ -2,7 +2,7 @@ import { createReadStream, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import { promptAbout, promptOfCorrelation, promptOfPaste } from '../features/assistants/prompt.ts';
 import type { ToolContext } from '../features/assistants/toolContext.ts';
-import { incidents } from '../features/incidents/incidents.ts';
+import { incidents } from '../findings/list/incidents.ts';
 import { only } from '../log/listsBy.ts';
 import type { Correlation } from '../protocol/correlation.ts';
 import { latestFindingOf } from '../protocol/incidents.ts';

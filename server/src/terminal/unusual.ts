@@ -1,12 +1,12 @@
 import { t } from '#translate';
-import { incidents } from '../features/incidents/incidents.ts';
-import { omissionBlocks, outputStyleFor } from '../features/render/incidentBlocks.ts';
-import { prepareForDisplay } from '../features/render/prepareForDisplay.ts';
-import { asText } from '../features/render/text.ts';
-import { mostCommonZone } from '../features/servers/cluster.ts';
 import { findingsToAskAbout, findUnusual, MAX_ROWS } from '../features/unusual/unusual.ts';
 import { unusualScope, unusualTable, unusualTitle } from '../features/unusual/unusualBlocks.ts';
 import { inDocumentLines } from '../files/excerpts/documentLines.ts';
+import { mostCommonZone } from '../findings/clusterHistory.ts';
+import { incidents } from '../findings/list/incidents.ts';
+import { omissionBlocks, outputStyleFor } from '../output/incidentBlocks.ts';
+import { prepareForDisplay } from '../output/prepareForDisplay.ts';
+import { asText } from '../output/text.ts';
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
 import { shortNamesOf } from '../workspace/places.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';

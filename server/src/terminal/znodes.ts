@@ -1,15 +1,15 @@
 import { t } from '#translate';
 import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
-import type { OutputBlock } from '../features/render/blocks.ts';
-import { asText } from '../features/render/text.ts';
-import { mostCommonZone } from '../features/servers/cluster.ts';
 import { ARCHIVE_NAME, missingCopyNotes } from '../features/znodes/missingCopies.ts';
 import { detailSections, znodeBlocks } from '../features/znodes/znodeBlocks.ts';
 import { noDataText, parseZnodePath, znodes as findZnodes } from '../features/znodes/znodes.ts';
 import { Listings, MAX_FILES } from '../files/discover.ts';
 import { isGeneric } from '../files/genericFolder.ts';
 import { scanCopy, type Znode } from '../files/znodes/scanCopy.ts';
+import { mostCommonZone } from '../findings/clusterHistory.ts';
+import type { OutputBlock } from '../output/blocks.ts';
+import { asText } from '../output/text.ts';
 import { visibleJson, visibleText } from '../protocol/visibleText.ts';
 import { dataCopiesOf } from '../workspace/dataCopies.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';

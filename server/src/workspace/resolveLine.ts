@@ -1,7 +1,7 @@
 import { cachedOrigins } from '../files/archives/cachedOrigins.ts';
-import type { Origins } from '../files/archives/exports.ts';
 import { toLineOfLog } from '../files/excerpts/documentLines.ts';
 import { findOriginal } from '../files/excerpts/findOriginal.ts';
+import type { Origins } from '../files/exports/exports.ts';
 import { isLog, type LogFile, orGenericLog, type Unusable } from '../files/logFile.ts';
 import { partAt } from '../files/partAt.ts';
 import type { TaskControl } from '../reading/yielder.ts';

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { limitRawSamples } from '../../../server/src/features/merge/rawSamples.ts';
+import { limitRawSamples } from '../../../server/src/features/allLogs/rawSamples.ts';
 import { newEntries } from '../../../server/src/features/notes/newEntries.ts';
 import { notedLines } from '../../../server/src/features/notes/notedLines.ts';
-import { isSmallEnoughToAnalyse } from '../../../server/src/features/sessions/disruptions.ts';
 import { cutSlice } from '../../../server/src/features/slices/slice.ts';
 import { charts } from '../../../server/src/features/timeline/charts.ts';
 import { withDataFilesAround } from '../../../server/src/files/captures/dataFilesAround.ts';
 import { readMeasureSeries } from '../../../server/src/files/measureSeries.ts';
+import { isSmallEnoughToAnalyse } from '../../../server/src/findings/clients/disruptions.ts';
 import type { Chart } from '../../../server/src/protocol/charts.ts';
 import { type AnyFiles, diagnose, ensemble, follows } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { incidents } from '../../../server/src/features/incidents/incidents.ts';
 import { charts } from '../../../server/src/features/timeline/charts.ts';
+import { incidents } from '../../../server/src/findings/list/incidents.ts';
 import { openPaths } from '../../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../../server/src/workspace/settings.ts';
 import { incident } from '../../support/ensemble.ts';

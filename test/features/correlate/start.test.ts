@@ -2,7 +2,7 @@
 import { gzipSync } from 'node:zlib';
 import { correlate } from '../../../server/src/features/correlate/correlate.ts';
 import { withLineOnDisk } from '../../../server/src/features/correlate/lineOnDisk.ts';
-import type { LineSource } from '../../../server/src/features/document/lineSource.ts';
+import type { LineSource } from '../../../server/src/log/lineSource.ts';
 import type { CorrelateParams } from '../../../server/src/protocol/correlation.ts';
 import { correlateIn, type Question } from '../../support/correlateIn.ts';
 import { ensemble, runs, serverLog } from '../../support/diagnosis.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { screenBlocks } from '../../../server/src/features/render/findingBlocks.ts';
-import { outputStyleFor } from '../../../server/src/features/render/incidentBlocks.ts';
-import { asText } from '../../../server/src/features/render/text.ts';
+import { screenBlocks } from '../../../server/src/output/findingBlocks.ts';
+import { outputStyleFor } from '../../../server/src/output/incidentBlocks.ts';
+import { asText } from '../../../server/src/output/text.ts';
 import {
   answerForViews,
   diagnose,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { judgeChanges, type Observation } from '../../../server/src/findings/recurring/changeEffects.ts';
 import { changesIn } from '../../../server/src/workspace/changes/changesIn.ts';
-import { judgeChanges, type Observation } from '../../../server/src/features/findings/verdicts.ts';
 import { diagnose } from '../../support/diagnosis.ts';
 import { dropsOut, logsWith, notesWithCommand, syslog } from '../../support/recurringDropouts.ts';
 

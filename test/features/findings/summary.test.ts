@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { recurrenceTexts } from '../../../server/src/features/findings/recurrenceTexts.ts';
-import { summarise } from '../../../server/src/features/findings/summary.ts';
 import { timeline } from '../../../server/src/features/timeline/timeline.ts';
+import { recurrenceTexts } from '../../../server/src/findings/recurring/recurrenceTexts.ts';
+import { summarise } from '../../../server/src/findings/summary.ts';
 import { describedBy, withHeadline } from '../../../server/src/incidents/statements.ts';
 import type {
   Incident,

@@ -4,8 +4,8 @@ import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { parsePattern } from '../../../client/src/views/allLogs/filters.ts';
 import { layOut } from '../../../client/src/views/allLogs/layout.ts';
-import { logLine } from '../../../server/src/features/logs/logLine.ts';
-import { allLogs } from '../../../server/src/features/merge/allLogs.ts';
+import { allLogs } from '../../../server/src/features/allLogs/allLogs.ts';
+import { logLine } from '../../../server/src/features/allLogs/logLine.ts';
 import { charts } from '../../../server/src/features/timeline/charts.ts';
 import {
   type AskAnswer,

@@ -4,7 +4,7 @@ import { describe, it } from 'node:test';
 import { type CheckBox, checkBoxesOf } from '../../../client/src/views/allLogs/checkBoxes.ts';
 import { conditionsOf } from '../../../client/src/views/allLogs/filters.ts';
 import { withRow } from '../../../client/src/views/allLogs/layout.ts';
-import { allLogs } from '../../../server/src/features/merge/allLogs.ts';
+import { allLogs } from '../../../server/src/features/allLogs/allLogs.ts';
 import type { LogFilter } from '../../../server/src/protocol/index.ts';
 import { serverLog } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';

@@ -5,8 +5,7 @@ import { parsePattern } from '../../../client/src/views/allLogs/filters.ts';
 import { layOut } from '../../../client/src/views/allLogs/layout.ts';
 import { originalPosition } from '../../../client/src/views/allLogs/originalPosition.ts';
 import { outlineOf, type Section } from '../../../client/src/views/allLogs/outline.ts';
-import { allLogs } from '../../../server/src/features/merge/allLogs.ts';
-import { withoutHeader } from '../../../server/src/protocol/messageHeader.ts';
+import { allLogs } from '../../../server/src/features/allLogs/allLogs.ts';
 import {
   type AskAnswer,
   floodPrefix,
@@ -14,6 +13,7 @@ import {
   type MergedLog,
   requests,
 } from '../../../server/src/protocol/index.ts';
+import { withoutHeader } from '../../../server/src/protocol/messageHeader.ts';
 import { type AnyFiles, ensemble, serverLog } from '../../support/diagnosis.ts';
 import { gcLog } from '../../support/lines.ts';
 import { LogFolder } from '../../support/logFolder.ts';

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import fc from 'fast-check';
-import { allLogs } from '../../../server/src/features/merge/allLogs.ts';
+import { allLogs } from '../../../server/src/features/allLogs/allLogs.ts';
 import { entriesIn } from '../../../server/src/features/notes/entries.ts';
 import { newEntries } from '../../../server/src/features/notes/newEntries.ts';
 import { notedLines } from '../../../server/src/features/notes/notedLines.ts';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { stripVTControlCharacters } from 'node:util';
 import { withLinkedSteps } from '../../../server/src/features/page/linkedSteps.ts';
-import { useLineWidth } from '../../../server/src/features/render/text.ts';
+import { useLineWidth } from '../../../server/src/output/text.ts';
 import type { IncidentsAnswer } from '../../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { runCli } from '../../support/terminal.ts';

@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import { incidents } from '../../../server/src/features/incidents/incidents.ts';
 import { buildReport } from '../../../server/src/features/report/report.ts';
 import { findUnusual } from '../../../server/src/features/unusual/unusual.ts';
+import { incidents } from '../../../server/src/findings/list/incidents.ts';
 import type { IncidentsAnswer } from '../../../server/src/protocol/incidents.ts';
-import { snapshotIn } from '../merge/support.ts';
 import { ensemble, type Files } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { dropsOut, logsWith, syslog } from '../../support/recurringDropouts.ts';
 import { transactionLog } from '../../support/transactionLog.ts';
+import { snapshotIn } from '../merge/support.ts';
 
 /** Lists the incidents before and after Unusual has built the tables of all logs. */
 async function aroundUnusual(folder: { readonly path: string }): Promise<[IncidentsAnswer, IncidentsAnswer]> {

@@ -3,16 +3,16 @@ import { describe, it } from 'node:test';
 import { correlate } from '../../../server/src/features/correlate/correlate.ts';
 import { withWhatHappenedAround } from '../../../server/src/features/correlate/correlateInEnsemble.ts';
 import { rowsBefore } from '../../../server/src/features/correlate/rowsBefore.ts';
-import { incidents } from '../../../server/src/features/incidents/incidents.ts';
 import { findUnusual } from '../../../server/src/features/unusual/unusual.ts';
+import { incidents } from '../../../server/src/findings/list/incidents.ts';
 import type { Span } from '../../../server/src/log/instant.ts';
 import type { Snapshot } from '../../../server/src/workspace/snapshot.ts';
-import { snapshotIn } from '../merge/support.ts';
 import type { Files } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { noisyApplication, noisyLogs, randomFrom, wordFrom } from '../../support/noisyLogs.mjs';
 import { filesOfRun, RECORDED_RUNS, snapshotOf } from '../../support/recordedRuns.ts';
 import { unknownCauseLogs } from '../../support/unknownCause.mjs';
+import { snapshotIn } from '../merge/support.ts';
 
 /** Writes a log that warns and fails at several steady rates, from ten minutes before a span until after it. */
 function steadyWarnings({ from, to }: Span, seed: number): string {

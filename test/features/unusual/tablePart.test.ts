@@ -8,9 +8,9 @@ import {
   partBefore,
   partThroughout,
 } from '../../../server/src/facts/routine/tablePart.ts';
-import { allDatedLogs } from '../../../server/src/features/merge/sources.ts';
-import { snapshotIn } from '../merge/support.ts';
+import { allDatedLogs } from '../../../server/src/features/allLogs/sources.ts';
 import { LogFolder } from '../../support/logFolder.ts';
+import { snapshotIn } from '../merge/support.ts';
 
 const START = Date.UTC(2026, 2, 2, 10);
 const after = (seconds: number): number => START + 1_000 * seconds;

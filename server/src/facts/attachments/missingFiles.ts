@@ -1,8 +1,8 @@
 import { t } from '#translate';
 import { type Cluster, isPartlyLogged, type Server } from '../cluster.ts';
 import { formatServerList } from '../names.ts';
-import type { ServerOutage } from '../outages/outages.ts';
 import { settingsOf } from '../setup/settings.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 
 /** A sentence that asks for files, and the servers that have them. These are undefined if not all are known. */
 export interface FileRequest {

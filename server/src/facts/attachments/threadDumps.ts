@@ -1,7 +1,7 @@
 import { cached } from '../../log/cached.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
 import type { Cluster, Server } from '../cluster.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { attachmentsOf, type RawLine, reportUnassigned } from './attachments.ts';
 import { DUMP_START, dumpsInLog } from './dumpsInLogs.ts';
 

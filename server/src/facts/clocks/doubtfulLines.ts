@@ -7,8 +7,8 @@ import type { ClientLog } from '../../workspace/clients/clientLog.ts';
 import { MAX_REST_MS } from '../../workspace/clocks/skew/correctableStep.ts';
 import { stepsBackIn } from '../../workspace/clocks/stepsBack.ts';
 import type { Cluster } from '../cluster.ts';
-import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
 import type { Disruption } from '../sessions/disruption.ts';
+import { STATE_TOLERANCE_MS } from '../state/history/coverage.ts';
 
 /** Whether a line has a time that its log showed before, because the clock was set back. Never rejects. */
 export async function isAfterStepBack(

@@ -12,8 +12,8 @@ import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { isMemberRole } from '../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isServing, type Server } from '../cluster.ts';
-import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
 import { serverName } from '../names.ts';
+import { STATE_TOLERANCE_MS } from '../state/history/coverage.ts';
 import { serverSteps, signedSpan } from './serverSteps.ts';
 import { endOf, type Step, stepsForward } from './stepsForward.ts';
 

@@ -8,10 +8,10 @@ import { MAX_REST_MS } from '../../workspace/clocks/skew/correctableStep.ts';
 import { measureSkews } from '../../workspace/clocks/skew/measureSkews.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { isServing, type Server } from '../cluster.ts';
-import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
 import { messagesOf } from '../messages/messages.ts';
-import { outagesOf } from '../outages/outages.ts';
 import { type LogSilence, logsThatMayOverlap, silencesIn } from '../pauses/logSilences.ts';
+import { STATE_TOLERANCE_MS } from '../state/history/coverage.ts';
+import { outagesOf } from '../state/outages/outages.ts';
 import { serverSteps } from './serverSteps.ts';
 
 /** A step of a server's clock that is not corrected. */

@@ -8,7 +8,7 @@ import { MINUTE_MS, ZONE_STEP_MS } from '../../protocol/units.ts';
 import type { ClientLog } from '../../workspace/clients/clientLog.ts';
 import { HOST_OFFSETS } from '../../workspace/clocks/fitZone.ts';
 import type { Cluster } from '../cluster.ts';
-import { outagesIn } from '../history/history.ts';
+import { outagesIn } from '../state/history/history.ts';
 
 /** A client may notice a fault this long before the servers do, and complains within a minute. */
 const MAX_LEAD_MS = 15_000;

@@ -1,6 +1,5 @@
-import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
-import { isOutputOfZooKeeper } from '../../zookeeper/attachments.ts';
 import { blockAt } from '../../files/blockCache.ts';
+import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant } from '../../log/instant.ts';
 import { weightOf } from '../../log/record.ts';
@@ -8,9 +7,10 @@ import { readSyslogLine, syslogMessage } from '../../log/syslogHeader.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { recordsOf, sectionOf } from '../../reading/records/block.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { isOutputOfZooKeeper } from '../../zookeeper/attachments.ts';
 import { type AttachedFile, attachmentsOf, type RawLine } from '../attachments/attachments.ts';
 import type { Cluster, Server } from '../cluster.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { ZOOKEEPER_NAME } from './endReport.ts';
 
 /** The lines that a JVM or a start script printed without a timestamp. */

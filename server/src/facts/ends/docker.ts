@@ -20,8 +20,8 @@ import {
   readDescriptions,
   statementsInFile,
 } from '../containers/readContainers.ts';
-import { periodsInRole } from '../roles/periods.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
+import { periodsInRole } from '../state/roles/periods.ts';
 import { type EndReport, endOfExitCode, isServerUnit, REPORT_SLACK_MS } from './endReport.ts';
 
 /** A server logs its first line within this time after its container has started. */

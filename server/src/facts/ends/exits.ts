@@ -3,7 +3,7 @@ import { weightOf } from '../../log/record.ts';
 import { EXITING_MS } from '../../log/tolerances.ts';
 import type { Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { type FatalError, withReason } from '../outages/fatalErrors.ts';
+import { type FatalError, withReason } from '../state/outages/fatalErrors.ts';
 
 /** A log line that reports a non-zero exit code. Servers log it from 3.6 on. */
 export interface Exit extends Message {

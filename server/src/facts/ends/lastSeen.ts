@@ -11,9 +11,9 @@ import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import { jvmRunOf } from '../../workspace/nodes/jvmRuns.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isServing, periodAt, type Server, troublesBetween } from '../cluster.ts';
-import { failuresIn } from '../outages/outages.ts';
 import { isLoopback } from '../peers/addresses.ts';
-import { lastPeriod, periodsInRole } from '../roles/periods.ts';
+import { failuresIn } from '../state/outages/outages.ts';
+import { lastPeriod, periodsInRole } from '../state/roles/periods.ts';
 import { endInGcLog, STARTUP_MS } from './processEnd.ts';
 import { withUnloggedRuns } from './unloggedRuns.ts';
 

@@ -9,11 +9,11 @@ import { lineEnd } from '../../reading/text/lines.ts';
 import { jvmRunOf } from '../../workspace/nodes/jvmRuns.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
 import { FATAL_CATEGORIES, type TroubleMessage } from '../messages/troubleMessage.ts';
-import { troublesAtStart } from '../outages/failures.ts';
-import { isInOwnLog, peerReportOf, type ServerOutage } from '../outages/outages.ts';
 import { pauseUntil } from '../pauses/serverPauses.ts';
-import { nextPeriod, periodsBegunIn } from '../roles/periods.ts';
-import { lastHeardByWitness, witnessAfter, witnessBefore } from '../roles/witnesses.ts';
+import { troublesAtStart } from '../state/outages/failures.ts';
+import { isInOwnLog, peerReportOf, type ServerOutage } from '../state/outages/outages.ts';
+import { nextPeriod, periodsBegunIn } from '../state/roles/periods.ts';
+import { lastHeardByWitness, witnessAfter, witnessBefore } from '../state/roles/witnesses.ts';
 import { MIN_RUN_MS } from './unloggedRuns.ts';
 
 type JvmEnd = LineLocation & { readonly at: Instant };

@@ -5,15 +5,15 @@ import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isPartlyLogged, isServing, type Server, timeoutAt, troublesBetween } from '../cluster.ts';
-import { MAX_VOTE_GAP_MS } from '../history/coverage.ts';
 import { messagesOf } from '../messages/messages.ts';
 import { lastAddressIn } from '../peers/addresses.ts';
 import { failureOf } from '../peers/dials.ts';
 import { peerIdOf } from '../peers/joinLog.ts';
 import { isListening } from '../peers/peers.ts';
-import { signsOf } from '../roles/followedLeaders.ts';
-import { periodBegunBy, periodsBegunIn, periodsInRole } from '../roles/periods.ts';
-import { isTimeoutOn } from '../roles/witnesses.ts';
+import { MAX_VOTE_GAP_MS } from '../state/history/coverage.ts';
+import { signsOf } from '../state/roles/followedLeaders.ts';
+import { periodBegunBy, periodsBegunIn, periodsInRole } from '../state/roles/periods.ts';
+import { isTimeoutOn } from '../state/roles/witnesses.ts';
 
 /** Bounds the unlogged ends of a server's processes by the timeouts and refused connections of its peers. */
 export async function withEndsSeenByPeers(

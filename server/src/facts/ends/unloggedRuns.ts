@@ -2,7 +2,7 @@
 import { t } from '#translate';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
-import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
+import { STATE_TOLERANCE_MS } from '../state/history/coverage.ts';
 
 /** A JVM that lives longer than this did more than fail to start, in ms. */
 export const MIN_RUN_MS = 60_000;

@@ -3,8 +3,8 @@ import { isFromExcerpts, type LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
-import { MAX_EVENT_MS } from '../history/logCoverage.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
+import { MAX_EVENT_MS } from '../state/history/logCoverage.ts';
 
 /** The largest size of one server's logs that counts as a pasted excerpt. */
 export const MAX_EXCERPT_BYTES = 64 << 10;

@@ -2,7 +2,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { lineOfRole } from '../evidence.ts';
 import { loggingClassOf } from '../messages/stackTrace.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { excerptFrom, type ExcerptRecord, recordsOfServer } from './excerptRecords.ts';
 
 /** Two consecutive steps of one thread that are much further apart than usual. */

@@ -5,7 +5,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import type { KubernetesEvent } from '../../zookeeper/kubernetes/output.ts';
 import type { Cluster } from '../cluster.ts';
 import { STARTUP_MS } from '../ends/processEnd.ts';
-import { periodsInRole } from '../roles/periods.ts';
+import { periodsInRole } from '../state/roles/periods.ts';
 import type { KubernetesFile } from './files.ts';
 import { describedPod, serverIn } from './pods.ts';
 

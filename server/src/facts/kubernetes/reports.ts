@@ -9,7 +9,7 @@ import { endEvents, eventText, type KubernetesEvent } from '../../zookeeper/kube
 import { type PodName, workloadOf } from '../../zookeeper/kubernetes/podNames.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import type { Evidence } from '../evidence.ts';
-import { periodsInRole } from '../roles/periods.ts';
+import { periodsInRole } from '../state/roles/periods.ts';
 import { boundsOfAge, whenPrinted } from './ages.ts';
 import { describedPod, mayShareNamespace, podOf, podOfLog, serverPodsOf } from './pods.ts';
 import type { Report } from './report.ts';

@@ -6,8 +6,8 @@ import { ordinalOf } from '../../zookeeper/kubernetes/podNames.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { REPORT_SLACK_MS } from '../ends/endReport.ts';
 import { endsInKubernetes } from '../ends/kubernetes.ts';
-import { type ServerOutage, peerReportOf } from '../outages/outages.ts';
-import { periodsInRole } from '../roles/periods.ts';
+import { type ServerOutage, peerReportOf } from '../state/outages/outages.ts';
+import { periodsInRole } from '../state/roles/periods.ts';
 import { podOf } from './pods.ts';
 import { isWithin, nextStartOf, type Report, reportsOfPod } from './reports.ts';
 

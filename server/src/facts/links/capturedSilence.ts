@@ -6,7 +6,7 @@ import type { FindingAtLine } from '../../protocol/incidents.ts';
 import type { Traffic } from '../../protocol/traffic.ts';
 import type { Cluster, Server, ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { leaderLinkOf } from './leaderLink.ts';
 import { packetVerdicts } from './packetVerdicts.ts';
 import { capturesOf, noteSkippedCaptures } from './usableCaptures.ts';

@@ -3,8 +3,8 @@ import { type Instant, instant, shift } from '../../log/instant.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import { type Cluster, type Server, troublesBetween, timeoutAt } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
-import { NEAR_MS, troublesAtStart } from '../outages/failures.ts';
-import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
+import { NEAR_MS, troublesAtStart } from '../state/outages/failures.ts';
+import { isInOwnLog, type ServerOutage } from '../state/outages/outages.ts';
 import type { Dropout } from './dropouts.ts';
 import type { LinkLine } from './linkLines.ts';
 

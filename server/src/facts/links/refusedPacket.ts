@@ -1,8 +1,8 @@
 import { shift } from '../../log/instant.ts';
 import { type Cluster, troublesBetween } from '../cluster.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
-import { NEAR_MS } from '../outages/failures.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import { NEAR_MS } from '../state/outages/failures.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { leaderLinkOf } from './leaderLink.ts';
 
 const LENGTH = /Unreasonable length = (-?\d{1,10})/;

@@ -2,9 +2,9 @@
 import { type Instant, instant, shift } from '../../log/instant.ts';
 import { type Cluster, isServing, isVoter, periodAt, type Server } from '../cluster.ts';
 import { messagesOf } from '../messages/messages.ts';
-import { isInOwnLog, type ServerOutage } from '../outages/outages.ts';
 import { peerIdOf } from '../peers/joinLog.ts';
 import { isQuorum } from '../quorum.ts';
+import { isInOwnLog, type ServerOutage } from '../state/outages/outages.ts';
 import { votesFrom } from './votes.ts';
 
 /** The two sides of a partition. */

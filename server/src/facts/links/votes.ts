@@ -2,8 +2,8 @@ import { instant, type Interval, shift } from '../../log/instant.ts';
 import { NARROW_CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import type { ServerOutage } from '../outages/outages.ts';
 import { peerIdOf } from '../peers/joinLog.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 
 /** The votes that a server received from another one in a span. */
 export const votesFrom = async (sender: Server, receiver: Server, span: Interval): Promise<Message[]> =>

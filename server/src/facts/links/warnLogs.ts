@@ -4,7 +4,7 @@ import { type Instant, shift } from '../../log/instant.ts';
 import type { Cluster } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { stackTraceOf } from '../messages/stackTrace.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import type { Dropout } from './dropouts.ts';
 
 /** The lines of one event are this close together, in ms. */

@@ -3,7 +3,7 @@ import { shift } from '../../log/instant.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { formatServerList, serverName } from '../names.ts';
-import { leadershipFollowedIn } from '../roles/leaders.ts';
+import { leadershipFollowedIn } from '../state/roles/leaders.ts';
 import type { TroubleMessage } from './troubleMessage.ts';
 
 /** A message about trouble, and the server that wrote it. */

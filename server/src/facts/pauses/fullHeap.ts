@@ -1,4 +1,3 @@
-import { isProperty } from '../../zookeeper/environment.ts';
 import { blockAt } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
@@ -8,10 +7,11 @@ import type { LineLocation } from '../../protocol/incidents.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { isProperty } from '../../zookeeper/environment.ts';
 import type { Server } from '../cluster.ts';
 import { ALL_TIME, messagesOf } from '../messages/messages.ts';
-import { NEAR_MS } from '../outages/failures.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import { NEAR_MS } from '../state/outages/failures.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 
 /** A run of consecutive full GCs that left the heap full. The location is that of the last one. */
 export interface FullHeap extends Interval, LineLocation {

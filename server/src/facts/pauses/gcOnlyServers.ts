@@ -3,7 +3,7 @@ import { overlapMs } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type Cluster, type Server, type ServerPause, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { splitGcLogsByProcess } from './otherProcesses.ts';
 import { gcPausesOf } from './serverPauses.ts';
 

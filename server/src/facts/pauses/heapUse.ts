@@ -8,7 +8,7 @@ import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import { parseHeaderLine } from '../../reading/records/nearbyHeaders.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
-import { lastPeriod, nextPeriod } from '../roles/periods.ts';
+import { lastPeriod, nextPeriod } from '../state/roles/periods.ts';
 import { collectedData, instantInData } from '../znodes/collectedData.ts';
 
 /** A number on a line of a log. */

@@ -1,10 +1,10 @@
 import { t } from '#translate';
-import { PAUSE_TOLERANCE_MS, RESUME_MS } from '../../log/tolerances.ts';
-import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
 import { countBelow, firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, type Interval, shift } from '../../log/instant.ts';
+import { PAUSE_TOLERANCE_MS, RESUME_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
 import {
   type Cluster,
   isPartlyLogged,
@@ -17,18 +17,18 @@ import {
   timeoutAt,
   troublesBetween,
 } from '../cluster.ts';
-import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
 import { failedWith } from '../messages/stackTrace.ts';
 import type { TroubleCategory, TroubleMessage } from '../messages/troubleMessage.ts';
 import { serverName } from '../names.ts';
 import { isQuorumWithout } from '../quorum.ts';
+import { STATE_TOLERANCE_MS } from '../state/history/coverage.ts';
 import {
   lossSeenByNextLeader,
   lastHeardByWitness,
   type Witness,
   witnessAfter,
   witnessBefore,
-} from '../roles/witnesses.ts';
+} from '../state/roles/witnesses.ts';
 import { slowFsyncBefore } from '../storage/slowFsync.ts';
 import type { LogSilence } from './logSilences.ts';
 

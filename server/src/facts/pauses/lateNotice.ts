@@ -11,7 +11,7 @@ import {
 import { leaderLinkOf } from '../links/leaderLink.ts';
 import { wasJoiningAt } from '../links/warnLogs.ts';
 import { messagesOf } from '../messages/messages.ts';
-import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
+import { peerReportOf, type ServerOutage } from '../state/outages/outages.ts';
 import { silencesIn } from './logSilences.ts';
 
 /** The tolerance for clock differences and busy hosts, in ms. */

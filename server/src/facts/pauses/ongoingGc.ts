@@ -1,7 +1,7 @@
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, overlapMs, shift } from '../../log/instant.ts';
 import { type Cluster, type Server, timeoutAt } from '../cluster.ts';
-import { peerReportOf, type ServerOutage } from '../outages/outages.ts';
+import { peerReportOf, type ServerOutage } from '../state/outages/outages.ts';
 import { gcLogSpans } from './gcEvidence.ts';
 import { lastRecordOf } from './logSilences.ts';
 import { gcPausesOf } from './serverPauses.ts';

@@ -17,7 +17,7 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type Cluster, periodAt, type Server, type ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
 import { enclosingSpan, type Omissions } from '../omissions.ts';
-import { NEAR_MS } from '../outages/failures.ts';
+import { NEAR_MS } from '../state/outages/failures.ts';
 import { inferFreezes } from './inferredFreezes.ts';
 import { jointFreezes } from './jointFreezes.ts';
 import { logsThatMayOverlap, type LogSilence, type SilenceSearch, silencesIn } from './logSilences.ts';

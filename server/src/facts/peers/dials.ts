@@ -1,11 +1,11 @@
-import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
 import { cached } from '../../log/cached.ts';
+import { NETWORK_FAILURES } from '../../zookeeper/exceptions/networkFailures.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import type { Message } from '../messages/messages.ts';
 import { thrownBy } from '../messages/stackTrace.ts';
-import type { ServerOutage } from '../outages/outages.ts';
 import { lastRecordOf } from '../pauses/logSilences.ts';
-import { periodBegunBy } from '../roles/periods.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
+import { periodBegunBy } from '../state/roles/periods.ts';
 import { type PeerAddress, isLoopback, lastAddressIn } from './addresses.ts';
 import {
   isFromLeader,

@@ -1,7 +1,7 @@
 import { cached } from '../../log/cached.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import type { Message, MessageKind } from '../messages/messages.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { lastAddressIn } from './addresses.ts';
 import { isOnlySuspected, joinLogOf, filterByKind, peerIdOf, persists, fullText } from './joinLog.ts';
 import { serverOnHost, serverWithId } from './peers.ts';

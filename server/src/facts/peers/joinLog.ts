@@ -1,11 +1,11 @@
-import { NARROW_CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
-import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';
 import { cached } from '../../log/cached.ts';
 import { instant, shift } from '../../log/instant.ts';
+import { NARROW_CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
+import { withEnglishErrors } from '../../zookeeper/exceptions/systemErrors.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { type Message, type MessageKind, messagesOf } from '../messages/messages.ts';
-import type { ServerOutage } from '../outages/outages.ts';
-import { lastPeriod } from '../roles/periods.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
+import { lastPeriod } from '../state/roles/periods.ts';
 import { type PeerAddress, lastAddressIn, WILDCARD } from './addresses.ts';
 
 /** The messages that servers log as they start, connect to each other, vote and sync. */

@@ -2,7 +2,7 @@ import { cached } from '../../log/cached.ts';
 import { type Instant, shift } from '../../log/instant.ts';
 import { type Cluster, type Server, WITHOUT_LOGS } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { lastPeriod, periodBegunBy, provenUntil } from '../roles/periods.ts';
+import { lastPeriod, periodBegunBy, provenUntil } from '../state/roles/periods.ts';
 import { type PeerAddress, lastAddressIn, WILDCARD } from './addresses.ts';
 
 const placeholders = cached(() => new Map<number, Server>());

@@ -1,7 +1,7 @@
 import { shift } from '../../log/instant.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { isLoopback, lastAddressIn, WILDCARD } from './addresses.ts';
 import type { Dial } from './dials.ts';
 import { joinLogOf, filterByPattern, NOT_LOCAL, filterByKind, peerIdOf, fullText } from './joinLog.ts';

@@ -2,7 +2,7 @@ import { cached } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
 import { type Cluster, isServing, periodAt } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { joinLogOf, filterByKind, peerIdOf, fullText } from './joinLog.ts';
 
 /** An attempt in which the leader sent its data, and the learner timed out because nothing more arrived. */

@@ -1,6 +1,6 @@
 import type { Cluster, Server } from '../cluster.ts';
 import type { Message, MessageKind } from '../messages/messages.ts';
-import type { ServerOutage } from '../outages/outages.ts';
+import type { ServerOutage } from '../state/outages/outages.ts';
 import { joinLogOf, filterByKind, peerIdOf, fullText } from './joinLog.ts';
 import { serverWithId } from './peers.ts';
 

@@ -6,7 +6,7 @@ import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { type Cluster, isServing, type Server } from '../cluster.ts';
 import { jvmLivesOf } from '../ends/lastSeen.ts';
-import { isGap, lastPeriod, nextServing, periodBegunBy } from '../roles/periods.ts';
+import { isGap, lastPeriod, nextServing, periodBegunBy } from '../state/roles/periods.ts';
 import type { ClientLog } from './clientLogs.ts';
 
 /** The moment at which a new leader or a standalone server began to time all sessions anew. */

@@ -7,7 +7,7 @@ import { recordsInSpan } from '../messages/messagesInBlocks.ts';
 import { sampledSpans } from '../messages/scannedRows.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
 import { logsThatMayOverlap } from '../pauses/logSilences.ts';
-import { periodBegunBy } from '../roles/periods.ts';
+import { periodBegunBy } from '../state/roles/periods.ts';
 import { expiriesOf } from './steadyExpiries.ts';
 
 /** Many sessions that expired at nearly the same time. */

@@ -2,7 +2,7 @@ import { cached } from '../../log/cached.ts';
 import { lastTimeOf } from '../../workspace/clients/repeats.ts';
 import { isMisdated } from '../clocks/doubtfulLines.ts';
 import type { Cluster } from '../cluster.ts';
-import { periodBegunBy, periodsBegunIn } from '../roles/periods.ts';
+import { periodBegunBy, periodsBegunIn } from '../state/roles/periods.ts';
 import { addressesOf, failedAttempts } from './attempts.ts';
 import type { ClientEvent } from './clientLogs.ts';
 import { type Disruption, expiryOf, type KnownOutage } from './disruption.ts';

@@ -1,7 +1,7 @@
 import { cached } from '../../log/cached.ts';
 import type { LocatedFact } from '../../log/server.ts';
 import { type Cluster, isServing } from '../cluster.ts';
-import { periodBegunBy } from '../roles/periods.ts';
+import { periodBegunBy } from '../state/roles/periods.ts';
 import { addressesOf, failedAttempts, hasWorked, splitAddress } from './attempts.ts';
 import type { Disruption } from './disruption.ts';
 

@@ -2,7 +2,7 @@ import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import { isServing, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { nextPeriod } from '../roles/periods.ts';
+import { nextPeriod } from '../state/roles/periods.ts';
 import { bannerOf, runAt } from './banners.ts';
 import type { ServerConfig } from './settings.ts';
 

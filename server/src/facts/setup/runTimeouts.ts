@@ -1,7 +1,7 @@
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { Server } from '../cluster.ts';
 import { startupOf } from '../peers/peers.ts';
-import { periodsInRole } from '../roles/periods.ts';
+import { periodsInRole } from '../state/roles/periods.ts';
 import type { Timings } from './timings.ts';
 
 /** Adds the timeout that each process logged at its start, if a server has had several. */

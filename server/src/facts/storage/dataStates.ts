@@ -1,17 +1,17 @@
-import { isBelow } from '../../log/compareKnown.ts';
-import { statesFailure } from '../../zookeeper/exceptions/failure.ts';
-import { SERVER_FAILURES } from '../../zookeeper/exceptions/serverFailures.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
+import { isBelow } from '../../log/compareKnown.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { statesFailure } from '../../zookeeper/exceptions/failure.ts';
+import { SERVER_FAILURES } from '../../zookeeper/exceptions/serverFailures.ts';
 import { readZxid } from '../../zookeeper/ids.ts';
 import { type Cluster, isServing, isVoter, type Server } from '../cluster.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { NO_SNAPSHOT, withReason } from '../outages/fatalErrors.ts';
 import { isQuorum } from '../quorum.ts';
-import { lastPeriod, nextServing } from '../roles/periods.ts';
+import { NO_SNAPSHOT, withReason } from '../state/outages/fatalErrors.ts';
+import { lastPeriod, nextServing } from '../state/roles/periods.ts';
 import { emptyVotesIn, isSync, positionsOf, rollbacksOf } from './lostWrites.ts';
 
 /** What the logs show about a server's data when they end. */

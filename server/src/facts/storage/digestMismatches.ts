@@ -3,7 +3,7 @@ import { type Instant, shift } from '../../log/instant.ts';
 import { parseZxid } from '../../zookeeper/ids.ts';
 import { isServing, periodAt, type Server } from '../cluster.ts';
 import { type Message, type Messages, messagesOf } from '../messages/messages.ts';
-import { lastPeriod, nextServing } from '../roles/periods.ts';
+import { lastPeriod, nextServing } from '../state/roles/periods.ts';
 import { positionsOf } from './lostWrites.ts';
 
 /** ZooKeeper reports the count of further mismatches after this time, or as soon as the digests match again. */

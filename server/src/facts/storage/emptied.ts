@@ -10,9 +10,9 @@ import type { Evidence } from '../evidence.ts';
 import { podOf } from '../kubernetes/pods.ts';
 import { evidenceOfReport } from '../kubernetes/reports.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
-import { lastPeriod, nextServing, periodsInRole } from '../roles/periods.ts';
-import { findEmptyStart, MAX_STEP_GAP_MS } from '../roles/staticMembership.ts';
 import { clientEvidence } from '../sessions/disruption.ts';
+import { lastPeriod, nextServing, periodsInRole } from '../state/roles/periods.ts';
+import { findEmptyStart, MAX_STEP_GAP_MS } from '../state/roles/staticMembership.ts';
 import {
   emptyResumptionsOf,
   isLoadedAgain,

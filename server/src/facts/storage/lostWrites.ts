@@ -1,15 +1,15 @@
-import { parseZxid, readZxid } from '../../zookeeper/ids.ts';
 import { cached } from '../../log/cached.ts';
 import { shift } from '../../log/instant.ts';
 import { BANNER_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
+import { parseZxid, readZxid } from '../../zookeeper/ids.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { reachMsOf } from '../excerpts/shortExcerpts.ts';
 import { type Message, messagesOf } from '../messages/messages.ts';
 import { isQuorum } from '../quorum.ts';
-import { isGap, lastPeriod, nextPeriod, nextServing, periodsEndingAfter } from '../roles/periods.ts';
 import { propertyIn } from '../setup/banners.ts';
 import { directoriesAt, directoryChangesOf, snapshotReadAt } from '../setup/directories.ts';
+import { isGap, lastPeriod, nextPeriod, nextServing, periodsEndingAfter } from '../state/roles/periods.ts';
 
 /** A line that shows the latest zxid in its server's data. */
 export interface ZxidPosition {

@@ -2,9 +2,9 @@ import { type Instant, type Interval, shift } from '../../log/instant.ts';
 import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
 import { leaderLinkOf } from '../links/leaderLink.ts';
 import type { TroubleMessage } from '../messages/troubleMessage.ts';
-import { NEAR_MS } from '../outages/failures.ts';
-import { isInOwnLog, peerReportOf, type ServerOutage } from '../outages/outages.ts';
-import { witnessBefore } from '../roles/witnesses.ts';
+import { NEAR_MS } from '../state/outages/failures.ts';
+import { isInOwnLog, peerReportOf, type ServerOutage } from '../state/outages/outages.ts';
+import { witnessBefore } from '../state/roles/witnesses.ts';
 
 /** How far ahead to search for a running fsync, in ms. It is logged only when it ends. */
 const MAX_FSYNC_MS = 600_000;

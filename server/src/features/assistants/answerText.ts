@@ -1,6 +1,6 @@
 import { t } from '#translate';
+import { LOG_TEXT_MARK } from '../../output/assistant.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { LOG_TEXT_MARK } from '../render/assistant.ts';
 
 /** The maximum length of an answer, so that several fit into an assistant's context. */
 const MAX_CHARACTERS = 5_000;

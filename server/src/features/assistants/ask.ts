@@ -1,12 +1,12 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { hasSecret } from '../../log/secrets.ts';
+import { markLogText } from '../../output/assistant.ts';
+import { maskedNote } from '../../output/secrets.ts';
 import type { AskAnswer, AskParams } from '../../protocol/assistants.ts';
+import { maskerOf } from '../../workspace/masker.ts';
 import { snapshotOfText } from '../../workspace/pastedText.ts';
 import { TooManyFiles } from '../../workspace/workspace.ts';
-import { markLogText } from '../render/assistant.ts';
-import { maskedNote } from '../render/secrets.ts';
-import { maskerOf } from '../text/masker.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
 import { incidentsAnswer } from './incidentsAnswer.ts';
 import { validateInput, type ToolInput, stringArgument } from './input.ts';

@@ -1,19 +1,19 @@
 // The text that a user hands to an assistant. We send it nowhere.
 import { t } from '#translate';
+import { asOccurrence } from '../../findings/list/occurrences.ts';
+import { occurrenceOf } from '../../findings/verdict/occurrence.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
+import { LOG_TEXT_MARK } from '../../output/assistant.ts';
+import { outputStyleFor } from '../../output/incidentBlocks.ts';
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
+import { verdictEntry } from '../../output/verdictEntry.ts';
 import type { PromptSubject, Surroundings } from '../../protocol/assistants.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { FindingAtLine, ListedFinding, Problem } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { maskerOf } from '../../workspace/masker.ts';
 import type { Settings } from '../../workspace/settings.ts';
-import { asOccurrence } from '../incidents/occurrences.ts';
-import { LOG_TEXT_MARK } from '../render/assistant.ts';
-import { outputStyleFor } from '../render/incidentBlocks.ts';
-import { verdictEntry } from '../render/verdictEntry.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
-import { maskerOf } from '../text/masker.ts';
-import { occurrenceOf } from '../verdict/occurrence.ts';
 import { finalCorrelation } from './correlateAnswer.ts';
 import { correlationText } from './correlationText.ts';
 import { findingsText, pasteText } from './pasteText.ts';

@@ -1,13 +1,13 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { partAt } from '../../files/partAt.ts';
+import { mostCommonZone } from '../../findings/clusterHistory.ts';
+import { levelOrDecoded } from '../../log/decodedFormats.ts';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
+import { markedQuote } from '../../output/assistant.ts';
 import type { ProtocolRecord } from '../../protocol/records.ts';
 import { readRecords } from '../logs/records.ts';
-import { markedQuote } from '../render/assistant.ts';
-import { levelOrDecoded } from '../render/decodedFormats.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, numberArgument, stringArgument } from './input.ts';
 import { findFileByName, formatLocation, type ToolContext, unreadNote } from './toolContext.ts';

@@ -10,11 +10,11 @@ import type { ProtocolRecord } from '../../protocol/records.ts';
 import { recordAt } from '../../reading/records/recordAt.ts';
 import { MAX_NEEDLE_BYTES } from '../../reading/search/findText.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import { filteredRecords } from '../allLogs/filteredRecords.ts';
+import type { RecordFilter } from '../allLogs/recordFilter.ts';
+import { rowText } from '../allLogs/rowText.ts';
+import type { MergeSource } from '../allLogs/sources.ts';
 import { toProtocolRecord } from '../logs/records.ts';
-import { filteredRecords } from '../merge/filteredRecords.ts';
-import type { RecordFilter } from '../merge/recordFilter.ts';
-import { rowText } from '../merge/rowText.ts';
-import type { MergeSource } from '../merge/sources.ts';
 import type { ToolContext } from './toolContext.ts';
 
 /** The maximum size of a search text, in bytes. */

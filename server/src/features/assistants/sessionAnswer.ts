@@ -1,10 +1,10 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { toAssistantRows } from '../render/assistant.ts';
-import { outputStyleFor } from '../render/incidentBlocks.ts';
-import { disruptionBlocks } from '../render/verdictEntry.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
-import { withDisruptions } from '../sessions/disruptions.ts';
+import { withDisruptions } from '../../findings/clients/disruptions.ts';
+import { toAssistantRows } from '../../output/assistant.ts';
+import { outputStyleFor } from '../../output/incidentBlocks.ts';
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
+import { disruptionBlocks } from '../../output/verdictEntry.ts';
 import { withOtherLines } from '../sessions/otherLines.ts';
 import { explainSessionId } from '../sessions/session.ts';
 import { isFault, sessionText, zoneOfSession } from '../sessions/sessionText.ts';

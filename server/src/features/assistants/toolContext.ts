@@ -2,12 +2,12 @@ import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
+import { markedReason } from '../../output/assistant.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { FileNames } from '../../workspace/fileNames.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { listUnreadFiles } from '../logs/unread.ts';
-import { markedReason } from '../render/assistant.ts';
+import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
 import { readRoles } from '../servers/nodes.ts';
 
 /** The logs and context that an assistant's question is answered from. */

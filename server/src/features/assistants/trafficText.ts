@@ -2,9 +2,9 @@ import { t } from '#translate';
 import { serverName } from '../../facts/names.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
+import type { OutputStyle } from '../../output/incidentBlocks.ts';
 import type { Traffic, TrafficFigure, WithTraffic } from '../../protocol/traffic.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import type { OutputStyle } from '../render/incidentBlocks.ts';
 
 /** Both directions of one connection fit. */
 const MAX_LENGTH = 2_400;

@@ -1,13 +1,13 @@
 import { t } from '#translate';
 import { spanOfStart } from '../../correlation/correlateLogs.ts';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { mostCommonZone } from '../../findings/clusterHistory.ts';
+import { incidents } from '../../findings/list/incidents.ts';
+import { markedQuote } from '../../output/assistant.ts';
+import { type OutputStyle, outputStyleFor } from '../../output/incidentBlocks.ts';
 import { incompleteTexts } from '../../protocol/omissions.ts';
 import type { Trouble, Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import { resolveStart } from '../correlate/correlate.ts';
-import { incidents } from '../incidents/incidents.ts';
-import { markedQuote } from '../render/assistant.ts';
-import { type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
 import { findingsToAskAbout, findUnusual, MAX_ROWS } from '../unusual/unusual.ts';
 import {
   labelOfLine,

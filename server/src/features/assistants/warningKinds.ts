@@ -15,12 +15,12 @@ import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { maskerOf } from '../../workspace/masker.ts';
 import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { serverOf } from '../allLogs/sources.ts';
 import { AFTER_MS } from '../correlate/hostChanges.ts';
-import { serverOf } from '../merge/sources.ts';
-import { maskerOf } from '../text/masker.ts';
 import { countLogsBefore } from '../unusual/countLogs.ts';
 import { traitsOf } from '../unusual/messageTraits.ts';
 

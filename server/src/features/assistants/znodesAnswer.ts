@@ -1,8 +1,8 @@
 import { t } from '#translate';
+import { mostCommonZone } from '../../findings/clusterHistory.ts';
+import { markedQuote } from '../../output/assistant.ts';
+import { cellText, isCodeCell, type OutputBlock } from '../../output/blocks.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
-import { markedQuote } from '../render/assistant.ts';
-import { cellText, isCodeCell, type OutputBlock } from '../render/blocks.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
 import { detailSections, znodeBlocks } from '../znodes/znodeBlocks.ts';
 import { parseZnodePath, znodes } from '../znodes/znodes.ts';
 import { joinWithinLimit, untrustedTextNote } from './answerText.ts';

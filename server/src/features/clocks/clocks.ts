@@ -20,8 +20,8 @@ import { zoneByMessages, zoneBySockets } from '../../workspace/clocks/zoneEviden
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
 import { listFiles } from '../logs/listFiles.ts';
-import { listUnreadFiles } from '../logs/unread.ts';
 import { shiftedBy, withClockSteps } from './clockSteps.ts';
 import { messageTitle } from './messageNames.ts';
 

@@ -13,7 +13,7 @@ import type { UnreadFile } from '../../protocol/unread.ts';
 import { waitUpTo } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { listUnreadFiles } from '../logs/unread.ts';
+import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
 import { correlateInEnsemble } from './correlateInEnsemble.ts';
 import { startAtPacketRow } from './startAtPacketRow.ts';
 

@@ -5,6 +5,8 @@ import {
   type CorrelationStart,
 } from '../../correlation/correlateLogs.ts';
 import { withMembers, withoutOtherEnsembles, withRolesFrom } from '../../correlation/members.ts';
+import { disruptionOfLine, withDisruption } from '../../findings/clients/lineDisruption.ts';
+import { withOmissions } from '../../findings/list/omissions.ts';
 import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import { only } from '../../log/listsBy.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
@@ -12,8 +14,6 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { withOmissions } from '../incidents/omissions.ts';
-import { disruptionOfLine, withDisruption } from '../sessions/lineDisruption.ts';
 import type { UnmarkedCorrelation } from './marks.ts';
 import { withWhatHappened } from './whatHappened.ts';
 

@@ -1,4 +1,11 @@
 import { t } from '#translate';
+import { isDecodedFormat, levelOrDecoded } from '../../log/decodedFormats.ts';
+import type { OutputBlock, Page } from '../../output/blocks.ts';
+import { omissionBlocks, type OutputStyle, outputStyleFor } from '../../output/incidentBlocks.ts';
+import { asMarkdown } from '../../output/markdown.ts';
+import { escapeMarkdown } from '../../output/markdownText.ts';
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
+import { asText } from '../../output/text.ts';
 import {
   type Correlation,
   type Hit,
@@ -8,18 +15,11 @@ import {
 } from '../../protocol/correlation.ts';
 import { lineOfLog } from '../../protocol/marks.ts';
 import { type LogWriter, nodeLabel, roleLabel, displayText } from '../../protocol/member.ts';
+import { windowNotes } from '../../protocol/omissions.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
 import { formatDelta } from '../../protocol/spans.ts';
-import { windowNotes } from '../../protocol/omissions.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import type { OutputBlock, Page } from '../render/blocks.ts';
-import { isDecodedFormat, levelOrDecoded } from '../render/decodedFormats.ts';
-import { omissionBlocks, type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
-import { asMarkdown } from '../render/markdown.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
-import { asText } from '../render/text.ts';
-import { escapeMarkdown } from '../text/markdown.ts';
 import { type EvidenceFormat, summaryBlocks, describeZone } from './summary.ts';
 import { ticketPageOf } from './ticket.ts';
 

@@ -1,10 +1,21 @@
-import { formatSessionId } from '../../zookeeper/ids.ts';
 import { categoryOf, isOfClients, isOrdinaryForClients, losesData } from '../../diagnosis/traits.ts';
 import { type Cluster, USUAL_TIMING } from '../../facts/cluster.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { findCausingOutages, outlastsOutages, wasNoticedLate } from '../../facts/sessions/serverTrouble.ts';
+import { isInconclusive } from '../../findings/clients/expiredSessions.ts';
+import {
+  type ClientEpisode,
+  diagnoseEpisodes,
+  asDisruptedSession,
+  episodesAt,
+  isLogOf,
+} from '../../findings/clients/lineDisruption.ts';
+import { withOtherClients } from '../../findings/clients/sharedLosses.ts';
+import { distanceTo, listedAs, type Occurrence, occurrencesAt } from '../../findings/list/occurrences.ts';
+import { type FoundProblems, problemsAround } from '../../findings/list/problems.ts';
+import { burstToIncident, toProtocolIncident } from '../../findings/list/protocolIncident.ts';
 import type { DiagnosedIncident } from '../../incidents/classify.ts';
 import { type DiagnosedDisruption, incidentBehind } from '../../incidents/disruptions.ts';
 import type { ExpiredSessions } from '../../incidents/expiredSessions.ts';
@@ -19,18 +30,7 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { burstToIncident, toProtocolIncident } from '../incidents/protocolIncident.ts';
-import { distanceTo, listedAs, type Occurrence, occurrencesAt } from '../incidents/occurrences.ts';
-import { type FoundProblems, problemsAround } from '../incidents/problems.ts';
-import { isInconclusive } from '../sessions/expiredSessions.ts';
-import {
-  type ClientEpisode,
-  diagnoseEpisodes,
-  asDisruptedSession,
-  episodesAt,
-  isLogOf,
-} from '../sessions/lineDisruption.ts';
-import { withOtherClients } from '../sessions/sharedLosses.ts';
+import { formatSessionId } from '../../zookeeper/ids.ts';
 import { disruptionOfNamedSession } from './namedSession.ts';
 
 /** The effects of an incident are still logged for this long after it. */

@@ -3,12 +3,12 @@ import { type ServerPause, type Cluster, troublesBetween } from '../../facts/clu
 import type { TroubleCategory } from '../../facts/messages/troubleMessage.ts';
 import { type ServerTrouble, troubleText } from '../../facts/messages/troubleTexts.ts';
 import { serverName } from '../../facts/names.ts';
+import { toProtocolName } from '../../findings/list/protocolCause.ts';
 import type { Interval } from '../../log/instant.ts';
 import type { Highlight } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { LONG_PAUSE_MS } from '../../protocol/rankLogs.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { toProtocolName } from '../incidents/protocolCause.ts';
 
 /** How well each category of message explains an event. Causes weigh more than symptoms. */
 const WEIGHTS: Readonly<Record<TroubleCategory, number>> = {

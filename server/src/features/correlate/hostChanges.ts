@@ -5,7 +5,10 @@ import { hostActionsBefore } from '../../facts/actions/hostActions.ts';
 import { formatNameList } from '../../facts/names.ts';
 import { isFromTerminal } from '../../facts/routine/routine.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { lineOfAction } from '../../findings/verdict/precedingActions.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import type { Cell, OutputBlock } from '../../output/blocks.ts';
+import { locationText, type OutputStyle } from '../../output/incidentBlocks.ts';
 import {
   type HostChange,
   type HostChanges,
@@ -16,11 +19,8 @@ import {
 import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { maskerOf } from '../../workspace/masker.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import type { Cell, OutputBlock } from '../render/blocks.ts';
-import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
-import { maskerOf } from '../text/masker.ts';
-import { lineOfAction } from '../verdict/precedingActions.ts';
 import { reportedChanges } from './reportRows.ts';
 
 const MAX_ROWS = 40;

@@ -2,13 +2,13 @@ import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { isLog, type LogFile } from '../../files/logFile.ts';
 import { withPlainSpaces } from '../../log/copiedText.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { readBlock } from '../../reading/records/block.ts';
 import { readLineByNumber } from '../../reading/records/lineText.ts';
 import { lineEnd } from '../../reading/text/lines.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import type { LineSource } from '../document/lineSource.ts';
 
 /** The number of lines searched upwards for the first line of a record. */
 const MAX_LINES_ABOVE = 2_000;

@@ -1,4 +1,6 @@
 import { clientsOf } from '../../facts/sessions/clientLogs.ts';
+import { isSmallEnoughToAnalyse, sessionRecordsOf } from '../../findings/clients/disruptions.ts';
+import { distanceTo } from '../../findings/list/occurrences.ts';
 import { type DiagnosedDisruption, disruptionsOf, withCauses } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
@@ -7,8 +9,6 @@ import { isError } from '../../protocol/rankLogs.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { parseSessionId } from '../../zookeeper/ids.ts';
-import { distanceTo } from '../incidents/occurrences.ts';
-import { isSmallEnoughToAnalyse, sessionRecordsOf } from '../sessions/disruptions.ts';
 import { hasOrdinarySize } from './folderSize.ts';
 
 const SESSION = /session(?: ?id)?[ :=(]{1,3}(0x[\da-f]{1,16})\b/i;

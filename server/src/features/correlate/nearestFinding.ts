@@ -1,5 +1,7 @@
 import { isOfClients } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
+import { prepareProblems } from '../../findings/list/problems.ts';
+import { burstToIncident, toProtocolIncident } from '../../findings/list/protocolIncident.ts';
 import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import type { NearestFinding, PivotHit } from '../../protocol/correlation.ts';
@@ -9,8 +11,6 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { burstToIncident, toProtocolIncident } from '../incidents/protocolIncident.ts';
-import { prepareProblems } from '../incidents/problems.ts';
 
 /** The problem of a client on another host that is further away than this says nothing about a line. */
 const OTHER_HOST_MS = 120_000;

@@ -24,8 +24,8 @@ import { ELECTION_RETRY_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { Mark, PivotHit } from '../../protocol/correlation.ts';
 import { isInPivot } from '../../protocol/correlationLayout.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
+import { endpointsOnPastedLine } from '../../search/pastedEndpoints.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { endpointsOnPastedLine } from '../navigation/pastedEndpoints.ts';
 import { type Substitute, substituteAfterFailedConnect } from './failedConnect.ts';
 import { namedSession } from './namedSession.ts';
 

@@ -1,7 +1,7 @@
 // Reads a row that was copied from Wireshark or tcpdump.
 import type { Endpoint } from '../../log/endpoint.ts';
 import { DAY_MS, MINUTE_MS } from '../../protocol/units.ts';
-import { endpointsOnPastedLine } from '../navigation/pastedEndpoints.ts';
+import { endpointsOnPastedLine } from '../../search/pastedEndpoints.ts';
 
 export interface PacketRow {
   readonly text: string;

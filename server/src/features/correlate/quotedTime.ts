@@ -1,5 +1,5 @@
 import { reportsOf } from '../../facts/kubernetes/reports.ts';
-import { incidents } from '../incidents/incidents.ts';
+import { incidents } from '../../findings/list/incidents.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import { isSameLine, type LineLocation } from '../../protocol/lineLocation.ts';

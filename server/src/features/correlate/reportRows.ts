@@ -12,6 +12,7 @@ import {
   reportsOf,
   workloadIn,
 } from '../../facts/kubernetes/reports.ts';
+import { lineOfReport } from '../../findings/verdict/precedingReports.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -21,11 +22,10 @@ import { truncatedToWidth } from '../../protocol/truncated.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { type Masker, maskerOf } from '../../workspace/masker.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { eventText } from '../../zookeeper/kubernetes/output.ts';
 import { workloadOf } from '../../zookeeper/kubernetes/podNames.ts';
-import { type Masker, maskerOf } from '../text/masker.ts';
-import { lineOfReport } from '../verdict/precedingReports.ts';
 
 /** Other workloads get few rows, however many events they have. */
 const MAX_ROWS = { own: 20, other: 5, open: 2 };

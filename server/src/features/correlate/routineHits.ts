@@ -5,7 +5,7 @@ import type { LogHits } from '../../protocol/correlation.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { allDatedLogs } from '../merge/sources.ts';
+import { allDatedLogs } from '../allLogs/sources.ts';
 import { hasOrdinarySize } from './folderSize.ts';
 
 const MAX_LOGS = 40;

@@ -1,6 +1,10 @@
 import { t } from '#translate';
 import { whyHarmless } from '../../facts/messages/harmless.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import { isDecodedFormat } from '../../log/decodedFormats.ts';
+import { markedReason } from '../../output/assistant.ts';
+import { type Cell, cellText, isCodeCell, type OutputBlock } from '../../output/blocks.ts';
+import { locationText, type OutputStyle } from '../../output/incidentBlocks.ts';
 import { type Correlation, isAboutPeriod, type LogHits } from '../../protocol/correlation.ts';
 import {
   type CorrelationLayout,
@@ -14,10 +18,6 @@ import { displayText, type MemberAt, roleLabel } from '../../protocol/member.ts'
 import { formatDelta } from '../../protocol/spans.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
-import { markedReason } from '../render/assistant.ts';
-import { type Cell, cellText, isCodeCell, type OutputBlock } from '../render/blocks.ts';
-import { isDecodedFormat } from '../render/decodedFormats.ts';
-import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
 const MAX_TEXT_LENGTH = 180;
 

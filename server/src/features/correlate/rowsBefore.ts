@@ -1,10 +1,10 @@
 import { findIncidents } from '../../incidents/incidents.ts';
 import { readAction } from '../../log/hostActivity.ts';
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import type { BeforeParams } from '../../protocol/correlation.ts';
 import type { Unusual } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { countLogsBefore } from '../unusual/countLogs.ts';
 import type { UnusualEvent } from '../unusual/events.ts';
 import type { Focus } from '../unusual/focus.ts';

@@ -6,12 +6,12 @@ import {
 } from '../../correlation/connections/followConnection.ts';
 import { closeAmong, troublesOf } from '../../correlation/connections/socketEvents.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
+import { isDecodedFormat } from '../../log/decodedFormats.ts';
 import { endpointsIn, isSameEndpoint } from '../../log/endpoint.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Hit, LogHits } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { isDecodedFormat } from '../render/decodedFormats.ts';
 
 /**
  * Finds the first trouble of a lost connection, or else its end, or its nearest line. Only a file that the correlation

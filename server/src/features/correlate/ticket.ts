@@ -1,17 +1,17 @@
 import { t } from '#translate';
-import type { Correlation } from '../../protocol/correlation.ts';
-import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
-import type { IncidentLine } from '../../protocol/incidents.ts';
-import { isSameLine } from '../../protocol/lineLocation.ts';
-import { windowNotes } from '../../protocol/omissions.ts';
-import type { Page } from '../render/blocks.ts';
+import type { Page } from '../../output/blocks.ts';
 import {
   evidenceQuote,
   omissionBlocks,
   recordingBlocks,
   type OutputStyle,
-} from '../render/incidentBlocks.ts';
-import { verdictEntry } from '../render/verdictEntry.ts';
+} from '../../output/incidentBlocks.ts';
+import { verdictEntry } from '../../output/verdictEntry.ts';
+import type { Correlation } from '../../protocol/correlation.ts';
+import { layOutCorrelation } from '../../protocol/correlationLayout.ts';
+import type { IncidentLine } from '../../protocol/incidents.ts';
+import { isSameLine } from '../../protocol/lineLocation.ts';
+import { windowNotes } from '../../protocol/omissions.ts';
 import { lineBlocks, unusableLogRows } from './rowBlocks.ts';
 import { clockRows, stateRows, describeZone } from './summary.ts';
 

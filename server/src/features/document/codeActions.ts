@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import type { CodeAction, Range } from 'vscode-languageserver-types';
-import { CORRELATE_COMMAND } from '../text/markdown.ts';
+import { CORRELATE_COMMAND } from '../../output/markdownText.ts';
 
 export const correlateTitle = (): string => t('Correlate Around This Line');
 

@@ -1,9 +1,9 @@
 import type { CodeLens } from 'vscode-languageserver-types';
 import type { Dialect } from '../../log/format.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import { weight, weightOf } from '../../log/record.ts';
-import { CORRELATE_COMMAND } from '../text/markdown.ts';
+import { CORRELATE_COMMAND } from '../../output/markdownText.ts';
 import { correlateTitle } from './codeActions.ts';
-import type { LineSource } from './lineSource.ts';
 import { recordsInDocument } from './recordsInDocument.ts';
 
 /** More lenses in one document would hide the log. */

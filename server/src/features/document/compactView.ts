@@ -1,13 +1,13 @@
 import { type Columns, type CompactSpan, keepOnly } from '../../log/compact.ts';
 import { findTerminalCodes, withoutTerminalCodes } from '../../log/copiedText.ts';
 import type { Dialect } from '../../log/format.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { offsetMinutes as offsetOfZone } from '../../log/zone.ts';
 import type { CompactParams, CompactRange } from '../../protocol/compactView.ts';
 import { DAY_MS } from '../../protocol/units.ts';
 import type { LearnerAt } from '../../workspace/nodes/learnerConnections.ts';
 import { journalColumns, recordColumns, syslogColumns } from './keptColumns.ts';
-import type { LineSource } from './lineSource.ts';
 import { mayHavePeerThread, withPeer } from './threadPeer.ts';
 
 /** The most lines in one answer. */

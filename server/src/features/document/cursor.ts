@@ -1,15 +1,15 @@
 import { t } from '#translate';
 import { memberAt, memberIdentity } from '../../correlation/members.ts';
-import type { History } from '../../facts/history/history.ts';
+import type { History } from '../../facts/state/history/history.ts';
 import { type Clock, correctedStepMs } from '../../log/clock.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { Instant } from '../../log/instant.ts';
+import { type LineSource, recordAtLine, type RecordSpan } from '../../log/lineSource.ts';
 import { offsetLabel } from '../../log/zone.ts';
 import type { CursorAnswer, CursorParams } from '../../protocol/cursor.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Member } from '../../workspace/nodes/ensemble.ts';
-import { type LineSource, recordAtLine, type RecordSpan } from './lineSource.ts';
 
 /** The log that contains the cursor. */
 export interface CursorContext {

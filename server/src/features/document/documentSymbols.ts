@@ -2,6 +2,7 @@ import { t } from '#translate';
 import { type DocumentSymbol, SymbolKind } from 'vscode-languageserver-types';
 import { endpointsIn, formatEndpoint } from '../../log/endpoint.ts';
 import type { Dialect } from '../../log/format.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import { type LogRecord, weight } from '../../log/record.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import { type StepBack, StepSearch } from '../../passes/clockSteps.ts';
@@ -9,7 +10,6 @@ import { formatSpan } from '../../protocol/spans.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { type AddressBook, addressOwnerText } from '../../workspace/nodes/addressBook.ts';
-import type { LineSource } from './lineSource.ts';
 import { recordsInDocument } from './recordsInDocument.ts';
 
 const MAX_SYMBOLS = 5_000;

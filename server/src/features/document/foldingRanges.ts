@@ -1,6 +1,6 @@
 import type { FoldingRange } from 'vscode-languageserver-types';
 import type { Dialect } from '../../log/format.ts';
-import type { LineSource } from './lineSource.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import { FrameRuns } from './stackFrames.ts';
 
 const BATCH_LINES = 2_000;

@@ -1,6 +1,6 @@
 import type { Dialect } from '../../log/format.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import type { LogRecord } from '../../log/record.ts';
-import type { LineSource } from './lineSource.ts';
 
 /** A batch takes a few milliseconds, after which other requests can run. */
 const BATCH_LINES = 500;

@@ -2,8 +2,8 @@ import type { Range, SemanticTokens, SemanticTokensLegend } from 'vscode-languag
 import type { LogFile } from '../../files/logFile.ts';
 import { type Colour, COLOUR_KINDS, type ColourKind } from '../../log/colour.ts';
 import type { Dialect } from '../../log/format.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import { notesColours } from '../notes/notesColours.ts';
-import type { LineSource } from './lineSource.ts';
 
 /** The standard LSP token type of each kind, for editors that have no custom types. */
 const STANDARD_TYPE_BY_KIND: Readonly<Record<ColourKind, string>> = {

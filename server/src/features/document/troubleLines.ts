@@ -1,7 +1,7 @@
 import type { Dialect } from '../../log/format.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import { weight, weightOf } from '../../log/record.ts';
 import type { TroubleLines } from '../../protocol/compactView.ts';
-import type { LineSource } from './lineSource.ts';
 import { recordsInDocument } from './recordsInDocument.ts';
 
 /** About the height of an overview ruler in pixels. Marks that would share a pixel are sent once. */

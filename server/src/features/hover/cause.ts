@@ -2,20 +2,20 @@ import { t } from '#translate';
 import { sentences } from '../../advice/step.ts';
 import { textOfRecord } from '../../facts/evidence.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
+import { MAX_ANALYSED_BYTES } from '../../findings/clients/disruptions.ts';
+import { incidents } from '../../findings/list/incidents.ts';
 import { incidentsIfReady } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Explanation } from '../../log/token.ts';
-import { commandLink } from '../../protocol/commandLink.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
+import { commandLink } from '../../protocol/commandLink.ts';
 import type { ListedFinding, Step } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
 import { pageTargetOf } from '../../protocol/page.ts';
 import { stepsUpToTest, stepText } from '../../protocol/steps.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { incidents } from '../incidents/incidents.ts';
-import { MAX_ANALYSED_BYTES } from '../sessions/disruptions.ts';
 
 const cachedIncidents = cached((snapshot: Snapshot) => incidents(snapshot).catch(() => undefined));
 

@@ -8,10 +8,10 @@ import { outcomeText } from '../../facts/links/traffic/traffic.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import type { ConnectionValues } from '../../log/connection.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
+import type { LinkedRow, Phrase } from '../../output/markdownText.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
-import type { LinkedRow, Phrase } from '../text/markdown.ts';
 import { countOf, type Way, type Ways } from './connectionWays.ts';
 import type { ConnectionDetails } from './queryConnection.ts';
 

@@ -1,7 +1,7 @@
 import type { Clock } from '../../log/clock.ts';
 import type { Dialect } from '../../log/format.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
-import type { LineSource } from '../document/lineSource.ts';
 import type { OtherLogsInfo } from './otherLogsInfo.ts';
 import type { Popup } from './popup.ts';
 

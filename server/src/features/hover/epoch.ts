@@ -1,5 +1,5 @@
-import type { History } from '../../facts/history/history.ts';
-import { leadershipFollowedIn, leadershipsOf } from '../../facts/roles/leaders.ts';
+import type { History } from '../../facts/state/history/history.ts';
+import { leadershipFollowedIn, leadershipsOf } from '../../facts/state/roles/leaders.ts';
 import { type Instant, instant } from '../../log/instant.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 

@@ -1,10 +1,10 @@
 import { t } from '#translate';
 import type { Instant } from '../../log/instant.ts';
+import type { RecordWithNeighbours } from '../../log/lineSource.ts';
 import type { Explanation } from '../../log/token.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
-import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
 import { pauseRankText } from './pauseRank.ts';
 import { explainPing } from './ping.ts';

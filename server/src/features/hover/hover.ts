@@ -1,6 +1,6 @@
 import type { Hover, Position } from 'vscode-languageserver-types';
+import { type RecordWithNeighbours, tokenAt } from '../../log/lineSource.ts';
 import type { Token } from '../../log/token.ts';
-import { type RecordWithNeighbours, tokenAt } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
 import { explainEndpoint } from './endpoint.ts';
 import { explainFact, explainWithoutContext } from './fact.ts';

@@ -5,12 +5,12 @@ import { timingsOf } from '../../facts/setup/timings.ts';
 import { isLog } from '../../files/logFile.ts';
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { formatGcTime } from '../../log/gcTime.ts';
+import { percentilesText } from '../../output/pauseStatistics.ts';
 import type { PauseStatistics } from '../../protocol/pauseStatistics.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { formatCount } from '../../protocol/units.ts';
 import { distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { percentilesText } from '../text/pauseStatistics.ts';
 
 /** The place of one pause among all pauses of its JVM. */
 export interface PauseRank extends PauseStatistics {

@@ -1,10 +1,10 @@
 import { t } from '#translate';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import type { Interval } from '../../log/instant.ts';
+import { type RecordWithNeighbours, recordAtLine } from '../../log/lineSource.ts';
 import type { SessionTouch, TimedPing } from '../../log/token.ts';
 import type { Pause } from '../../protocol/correlation.ts';
 import { formatSpan } from '../../protocol/spans.ts';
-import { type RecordWithNeighbours, recordAtLine } from '../document/lineSource.ts';
 import type { HoverContext } from './context.ts';
 import type { PingGc } from './pingDelay.ts';
 import type { Card, PopupRow } from './popup.ts';

@@ -1,6 +1,6 @@
+import { card, type LinkedRow } from '../../output/markdownText.ts';
 import { textWidth } from '../../protocol/textWidth.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
-import { card, type LinkedRow } from '../text/markdown.ts';
 
 /**
  * Options for a hover of limited size. Used for VS Code, whose hover is 750 × 250 px and scrolls beyond that.

@@ -1,13 +1,13 @@
-import { readZxid } from '../../zookeeper/ids.ts';
 import { MIN_PAUSE_MS } from '../../files/findPauses.ts';
 import { incidentsIfReady } from '../../incidents/incidents.ts';
 import type { Clock } from '../../log/clock.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
+import type { tokenAt } from '../../log/lineSource.ts';
 import { waitUpTo } from '../../reading/promises.ts';
 import { ensembleOfLog } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import type { tokenAt } from '../document/lineSource.ts';
+import { readZxid } from '../../zookeeper/ids.ts';
 import { findEpoch } from './epoch.ts';
 import type { OtherLogsInfo } from './otherLogsInfo.ts';
 import { rankPause } from './pauseRank.ts';

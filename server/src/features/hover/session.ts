@@ -1,13 +1,13 @@
 import { t } from '#translate';
 import type { Clock } from '../../log/clock.ts';
+import type { RecordWithNeighbours } from '../../log/lineSource.ts';
+import { card, escapeMarkdown, inlineCode, table } from '../../output/markdownText.ts';
 import { incompleteTexts } from '../../protocol/omissions.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
-import type { RecordWithNeighbours } from '../document/lineSource.ts';
 import { decodedParts, decodedTitle, hashWarning } from '../sessions/decodedId.ts';
 import { sessionAnswer } from '../sessions/session.ts';
 import { endingStepOf, outcomeLine, znodeText } from '../sessions/sessionOutcome.ts';
-import { card, escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
 import type { HoverContext, HoverSessions } from './context.ts';
 
 /** The maximum width in columns of a host's name, and of its address. */

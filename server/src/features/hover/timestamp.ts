@@ -1,9 +1,9 @@
 import { t } from '#translate';
 import { type Instant, type Stamp } from '../../log/instant.ts';
+import type { RecordWithNeighbours } from '../../log/lineSource.ts';
 import { formatMoment, formatTime, offsetLabel, weekday } from '../../log/zone.ts';
+import { card } from '../../output/markdownText.ts';
 import { formatDelta } from '../../protocol/spans.ts';
-import type { RecordWithNeighbours } from '../document/lineSource.ts';
-import { card } from '../text/markdown.ts';
 import type { HoverContext } from './context.ts';
 import { renderCard, type PopupRow } from './popup.ts';
 

@@ -1,11 +1,11 @@
 import { t } from '#translate';
-import { hashCollisions } from '../../zookeeper/hashCollisions.ts';
-import { epochOfStamp, formatSessionId, formatUptime, readSessionId } from '../../zookeeper/ids.ts';
 import { instant } from '../../log/instant.ts';
 import type { SessionTouch } from '../../log/token.ts';
 import { formatMoment } from '../../log/zone.ts';
+import { escapeMarkdown, inlineCode, table } from '../../output/markdownText.ts';
+import { hashCollisions } from '../../zookeeper/hashCollisions.ts';
+import { epochOfStamp, formatSessionId, formatUptime, readSessionId } from '../../zookeeper/ids.ts';
 import { formatHash } from '../sessions/decodedId.ts';
-import { escapeMarkdown, inlineCode, table } from '../text/markdown.ts';
 import type { Popup } from './popup.ts';
 
 /** The maximum number of sessions listed in VS Code's hover, and in that of other editors. */

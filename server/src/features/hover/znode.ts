@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import { formatSessionId } from '../../zookeeper/ids.ts';
 import { chrootsOf, findBySuffix, fullPathsOf } from '../../facts/znodes/chroots.ts';
 import { findStoredZnode, instantInData } from '../../facts/znodes/collectedData.ts';
 import {
@@ -15,13 +14,14 @@ import {
   readZnodeHistory,
   type ZnodeHistory,
 } from '../../facts/znodes/znodeHistory.ts';
+import { mostCommonZone } from '../../findings/clusterHistory.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { formatDataSize } from '../../protocol/dataSize.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { dataCopiesOf } from '../../workspace/dataCopies.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
+import { formatSessionId } from '../../zookeeper/ids.ts';
 import type { Card, PopupRow } from './popup.ts';
 
 export interface ZnodeCard {

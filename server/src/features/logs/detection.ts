@@ -2,8 +2,8 @@ import { t } from '#translate';
 import type { LogFile } from '../../files/logFile.ts';
 import { layoutText } from '../../formats/detect.ts';
 import type { Clock } from '../../log/clock.ts';
+import type { LineSource } from '../../log/lineSource.ts';
 import type { DetectionAnswer } from '../../protocol/detection.ts';
-import type { LineSource } from '../document/lineSource.ts';
 
 /** The number of lines at the start of a file that are searched for versions. */
 export const CLUE_LINES = 2_000;

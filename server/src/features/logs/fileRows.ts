@@ -1,10 +1,10 @@
 import { t } from '#translate';
 import { listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
+import { zoneCaption } from '../../output/incidentBlocks.ts';
 import type { ListedFile } from '../../protocol/files.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { rotationStem } from '../../workspace/nodes/nodeNames.ts';
-import { zoneCaption } from '../render/incidentBlocks.ts';
 
 /** A file, or rotated files that differ only in their spans. It has the other fields of the first. */
 export interface FileRow extends ListedFile {

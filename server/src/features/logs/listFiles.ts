@@ -15,8 +15,8 @@ import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import { reasonText } from '../../workspace/nodes/ownerTexts.ts';
 import { processName, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { hasDates } from '../merge/sources.ts';
-import { listUnreadFiles } from './unread.ts';
+import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
+import { hasDates } from '../allLogs/sources.ts';
 
 /** Lists every file with its server, time zone, span and doubts, by path. Rejects with the signal's reason. */
 export async function listFiles(

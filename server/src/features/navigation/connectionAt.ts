@@ -10,10 +10,10 @@ import { clusterToDiagnose } from '../../incidents/incidents.ts';
 import type { Instant } from '../../log/instant.ts';
 import { only } from '../../log/listsBy.ts';
 import type { Token } from '../../log/token.ts';
+import { type SearchTarget, searchTargetOf } from '../../search/searchTarget.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { type SearchTarget, searchTargetOf } from './searchTarget.ts';
 
 export interface AddressOnLine {
   readonly token: Extract<Token, { kind: 'endpoint' }>;

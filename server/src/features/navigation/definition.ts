@@ -2,8 +2,8 @@ import type { Location } from 'vscode-languageserver-types';
 import type { Token } from '../../log/token.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { sessionDefinition } from '../sessions/sessionDefinition.ts';
 import { firstMention, type ContainingRecord } from './firstMention.ts';
+import { sessionDefinition } from './sessionDefinition.ts';
 
 /**
  * Finds where a session was established, or where a connection or transaction first appears.

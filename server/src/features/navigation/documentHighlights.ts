@@ -1,7 +1,7 @@
 import type { DocumentHighlight } from 'vscode-languageserver-types';
 import type { Dialect } from '../../log/format.ts';
-import type { LineSource } from '../document/lineSource.ts';
-import { type SearchTarget, mentionsOn } from './searchTarget.ts';
+import type { LineSource } from '../../log/lineSource.ts';
+import { type SearchTarget, mentionsOn } from '../../search/searchTarget.ts';
 
 /** The number of lines searched before yielding to other requests. */
 const BATCH_LINES = 5_000;

@@ -7,10 +7,10 @@ import type { Token } from '../../log/token.ts';
 import { readBlock, recordsOf } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { findReferences, logsToSearch } from '../../search/references.ts';
+import { type SearchTarget, searchTargetOf } from '../../search/searchTarget.ts';
 import { clocksByUri } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { findReferences, logsToSearch } from './references.ts';
-import { type SearchTarget, searchTargetOf } from './searchTarget.ts';
 
 /** An occurrence of the search target, with the time of its record. */
 interface DatedMention {

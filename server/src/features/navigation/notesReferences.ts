@@ -4,8 +4,8 @@ import { isLog } from '../../files/logFile.ts';
 import { type Note, notesAmong, readNotes } from '../../files/notes.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { Yielder } from '../../reading/yielder.ts';
+import type { SearchTarget } from '../../search/searchTarget.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import type { SearchTarget } from './searchTarget.ts';
 
 /** The maximum number of Markdown files that are searched. */
 const MAX_MARKDOWN_FILES = 200;

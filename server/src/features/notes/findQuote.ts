@@ -10,7 +10,7 @@ import type { NotedLine } from '../../protocol/notes.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { instantOf } from '../logs/logLine.ts';
+import { instantOf } from '../allLogs/logLine.ts';
 import type { FoundEntry } from './entries.ts';
 import {
   type Agreement,

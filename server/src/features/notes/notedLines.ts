@@ -5,7 +5,7 @@ import type { NotedLine, NotesParams } from '../../protocol/notes.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { allDatedLogs } from '../merge/sources.ts';
+import { allDatedLogs } from '../allLogs/sources.ts';
 import { entriesIn } from './entries.ts';
 import { findQuote } from './findQuote.ts';
 

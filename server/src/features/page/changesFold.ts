@@ -1,12 +1,12 @@
 import { t } from '#translate';
+import type { OutputBlock } from '../../output/blocks.ts';
+import { locationText, type OutputStyle } from '../../output/incidentBlocks.ts';
 import { commandLink } from '../../protocol/commandLink.ts';
 import { hostChangesText, unreadChangesText, changeTimeText } from '../../protocol/hostChanges.ts';
 import { PAGE_COMMANDS } from '../../protocol/page.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { hostChangesAround } from '../correlate/hostChanges.ts';
-import type { OutputBlock } from '../render/blocks.ts';
-import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
 /** Builds the fold of what changed on all hosts before a finding. Rejects with the signal's reason. */
 export async function changesFold(

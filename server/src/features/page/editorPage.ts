@@ -1,3 +1,15 @@
+import { groupOfFinding } from '../../findings/groups.ts';
+import { occurrenceOf } from '../../findings/verdict/occurrence.ts';
+import type { Page } from '../../output/blocks.ts';
+import { findingBlock, recurrenceTarget } from '../../output/findingBlock.ts';
+import { htmlBody, LAYOUT_STYLE } from '../../output/html.ts';
+import {
+  outputStyleFor,
+  recordingBlocks,
+  withAssumedMark,
+  withoutZoneInTimes,
+} from '../../output/incidentBlocks.ts';
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { commandLink } from '../../protocol/commandLink.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { ListedFinding } from '../../protocol/incidents.ts';
@@ -14,20 +26,8 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { shortNamesOf } from '../../workspace/places.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { groupOfFinding } from '../findings/groups.ts';
-import { explain } from '../incidents/explain.ts';
-import type { Page } from '../render/blocks.ts';
-import { findingBlock, recurrenceTarget } from '../render/findingBlock.ts';
-import { htmlBody, LAYOUT_STYLE } from '../render/html.ts';
-import {
-  outputStyleFor,
-  recordingBlocks,
-  withAssumedMark,
-  withoutZoneInTimes,
-} from '../render/incidentBlocks.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
+import { explain } from '../explain/explain.ts';
 import { decodedSessionPage, sessionPage } from '../sessions/sessionPage.ts';
-import { occurrenceOf } from '../verdict/occurrence.ts';
 import { changesFold } from './changesFold.ts';
 import { filesPage } from './filesPage.ts';
 import { findingPage } from './findingPage.ts';

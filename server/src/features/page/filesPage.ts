@@ -1,6 +1,9 @@
 import { t } from '#translate';
 import { fileOf } from '../../files/partAt.ts';
+import { mostCommonZone } from '../../findings/clusterHistory.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { type Cell, linkedText, type OutputBlock, type Page, type Phrase } from '../../output/blocks.ts';
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { commandLink } from '../../protocol/commandLink.ts';
 import type { FileSelection, ListedFile } from '../../protocol/files.ts';
 import { PAGE_COMMANDS, type PageTarget } from '../../protocol/page.ts';
@@ -16,9 +19,6 @@ import {
   toFileRow,
 } from '../logs/fileRows.ts';
 import { listFiles } from '../logs/listFiles.ts';
-import { type Cell, linkedText, type OutputBlock, type Page, type Phrase } from '../render/blocks.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
 
 type NameOf = Snapshot['nameOf'];
 

@@ -6,8 +6,8 @@ import {
   type Page,
   splitAtStory,
   withSentenceAsTitle,
-} from '../render/blocks.ts';
-import { fieldSections } from '../render/incidentBlocks.ts';
+} from '../../output/blocks.ts';
+import { fieldSections } from '../../output/incidentBlocks.ts';
 
 /**
  * Builds the page of one incident, problem or recurrence: its impact, its story, what to do, and `details`.

@@ -1,9 +1,9 @@
 import { t } from '#translate';
-import { commandLink } from '../../protocol/commandLink.ts';
+import type { LinkedStep } from '../../output/blocks.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
+import { commandLink } from '../../protocol/commandLink.ts';
 import type { IncidentCause, IncidentsAnswer, ListedFinding } from '../../protocol/incidents.ts';
 import { PAGE_COMMANDS, type PageSubject, pageTargetOf } from '../../protocol/page.ts';
-import type { LinkedStep } from '../render/blocks.ts';
 import { linkToUnusual } from './unusualPage.ts';
 
 /** Links the steps that send the reader to what is unusual. If the cause is unknown, All Logs comes first. */

@@ -1,11 +1,10 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
-import { groupOfRecurrence } from '../findings/groups.ts';
-import { type OutputBlock, type Page } from '../render/blocks.ts';
-import { commonDay } from '../render/countTable.ts';
-import { findingBlock } from '../render/findingBlock.ts';
-import { changeBlocks, closingBlocks, numberingOf, screenBlocks } from '../render/findingBlocks.ts';
+import { groupOfRecurrence } from '../../findings/groups.ts';
+import { type OutputBlock, type Page } from '../../output/blocks.ts';
+import { commonDay } from '../../output/countTable.ts';
+import { findingBlock } from '../../output/findingBlock.ts';
+import { changeBlocks, closingBlocks, numberingOf, screenBlocks } from '../../output/findingBlocks.ts';
 import {
   briefStyleOf,
   recordingBlocks,
@@ -13,7 +12,8 @@ import {
   timeCaption,
   withAssumedMark,
   type OutputStyle,
-} from '../render/incidentBlocks.ts';
+} from '../../output/incidentBlocks.ts';
+import { type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { findingPage } from './findingPage.ts';
 
 export function summaryPage(

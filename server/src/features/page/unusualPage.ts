@@ -1,4 +1,8 @@
 import { t } from '#translate';
+import { mostCommonZone } from '../../findings/clusterHistory.ts';
+import { linkedText, type OutputBlock, type Page, type Phrase } from '../../output/blocks.ts';
+import { omissionBlocks, type OutputStyle, outputStyleFor } from '../../output/incidentBlocks.ts';
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { commandLink } from '../../protocol/commandLink.ts';
 import type { IncidentLine, ListedFinding } from '../../protocol/incidents.ts';
 import {
@@ -10,10 +14,6 @@ import {
 import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { linkedText, type OutputBlock, type Page, type Phrase } from '../render/blocks.ts';
-import { omissionBlocks, type OutputStyle, outputStyleFor } from '../render/incidentBlocks.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
 import { findStoryRows } from '../unusual/storyRows.ts';
 import { findUnusual } from '../unusual/unusual.ts';
 import {

@@ -1,15 +1,15 @@
 import { t } from '#translate';
 import { runOnce, type RunOnce } from '../../files/runOnce.ts';
+import { mostCommonZone } from '../../findings/clusterHistory.ts';
 import { cached } from '../../log/cached.ts';
+import { linkedText, type OutputBlock, type Page } from '../../output/blocks.ts';
 import { commandLink } from '../../protocol/commandLink.ts';
 import { PAGE_COMMANDS, type ZnodesTarget } from '../../protocol/page.ts';
 import type { Znodes } from '../../protocol/znodes.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { linkedText, type OutputBlock, type Page } from '../render/blocks.ts';
-import { mostCommonZone } from '../servers/cluster.ts';
-import { detailSections, listedCopy, pathText, znodeBlocks, type ZnodeStyle } from '../znodes/znodeBlocks.ts';
 import { sameCopies } from '../znodes/verdictTexts.ts';
+import { detailSections, listedCopy, pathText, znodeBlocks, type ZnodeStyle } from '../znodes/znodeBlocks.ts';
 import { parseZnodePath, znodes } from '../znodes/znodes.ts';
 
 const MAX_ANCESTORS = 20;

@@ -1,11 +1,11 @@
 import { t } from '#translate';
 import { capitalised, serverName } from '../../facts/names.ts';
+import { type OutputBlock, listSection } from '../../output/blocks.ts';
+import { evidenceQuote, type OutputStyle, quoteSection } from '../../output/incidentBlocks.ts';
+import { pauseStatisticsText } from '../../output/pauseStatistics.ts';
 import { roleLabel } from '../../protocol/member.ts';
 import type { Report, ReportedPauses, ReportedServer } from '../../protocol/report.ts';
 import { formatDelta, formatSpan } from '../../protocol/spans.ts';
-import { type OutputBlock, listSection } from '../render/blocks.ts';
-import { evidenceQuote, type OutputStyle, quoteSection } from '../render/incidentBlocks.ts';
-import { pauseStatisticsText } from '../text/pauseStatistics.ts';
 
 /**
  * Builds the appendix: time zones and clocks, unread files, and details of each server. Its title flags

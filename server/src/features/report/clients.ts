@@ -1,9 +1,9 @@
 import { t } from '#translate';
 import type { Span } from '../../log/instant.ts';
+import type { OutputBlock } from '../../output/blocks.ts';
+import type { OutputStyle } from '../../output/incidentBlocks.ts';
 import type { Report } from '../../protocol/report.ts';
 import type { ClientLane } from '../../protocol/session.ts';
-import type { OutputBlock } from '../render/blocks.ts';
-import type { OutputStyle } from '../render/incidentBlocks.ts';
 
 const MAX_LISTED = 5;
 

@@ -1,7 +1,7 @@
+import { joinRecurrences } from '../../findings/recurring/recurrences.ts';
+import { summarise } from '../../findings/summary.ts';
 import type { IncidentsAnswer } from '../../protocol/incidents.ts';
 import type { Report } from '../../protocol/report.ts';
-import { joinRecurrences } from '../findings/recurrences.ts';
-import { summarise } from '../findings/summary.ts';
 
 /** Merges the reports on several ensembles, and keeps each as a section. */
 export function joinReports(

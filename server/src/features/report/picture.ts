@@ -1,12 +1,12 @@
 import { t } from '#translate';
 import type { Instant } from '../../log/instant.ts';
 import { formatTime, offsetMinutes } from '../../log/zone.ts';
+import { escapeHtml } from '../../output/escapeHtml.ts';
 import { roleLabel } from '../../protocol/member.ts';
 import type { Report, ReportedIncident, ReportedLine, ReportedServer } from '../../protocol/report.ts';
 import type { ClientLane } from '../../protocol/session.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { HOUR_MS, MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
-import { escapeHtml } from '../render/escapeHtml.ts';
 
 /** Sizes in SVG units, about a pixel each. */
 const WIDTH = 960;

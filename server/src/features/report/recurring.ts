@@ -1,7 +1,7 @@
 import { t } from '#translate';
+import type { OutputBlock } from '../../output/blocks.ts';
+import { type OutputStyle, locationText } from '../../output/incidentBlocks.ts';
 import type { Report, ReportedIncident } from '../../protocol/report.ts';
-import type { OutputBlock } from '../render/blocks.ts';
-import { type OutputStyle, locationText } from '../render/incidentBlocks.ts';
 
 const MAX_OCCURRENCES = 100;
 

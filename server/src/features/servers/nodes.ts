@@ -1,14 +1,15 @@
 import { t } from '#translate';
 import type { Cluster } from '../../facts/cluster.ts';
-import { type History, historyOf, outagesIn } from '../../facts/history/history.ts';
 import { serverName } from '../../facts/names.ts';
-import { type ServerOutage, peerReportOf } from '../../facts/outages/outages.ts';
 import { splitGcLogsByProcess } from '../../facts/pauses/otherProcesses.ts';
 import { readPauseLengths, statisticsOf } from '../../facts/pauses/pauseStatistics.ts';
 import { clusterOfRoles } from '../../facts/readCluster.ts';
-import { isGap, lastPeriod, periodBegunBy } from '../../facts/roles/periods.ts';
-import { isAlwaysStandalone } from '../../facts/roles/quietStandalone.ts';
+import { type History, historyOf, outagesIn } from '../../facts/state/history/history.ts';
+import { type ServerOutage, peerReportOf } from '../../facts/state/outages/outages.ts';
+import { isGap, lastPeriod, periodBegunBy } from '../../facts/state/roles/periods.ts';
+import { isAlwaysStandalone } from '../../facts/state/roles/quietStandalone.ts';
 import { isPlaceholder, type LogFile } from '../../files/logFile.ts';
+import { clusterHistory, toRecordLocation } from '../../findings/clusterHistory.ts';
 import { valuesOf } from '../../grouping/groups.ts';
 import { findHistory } from '../../incidents/incidents.ts';
 import type { Clock } from '../../log/clock.ts';
@@ -29,8 +30,7 @@ import { lastRole, type RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isUnsynced } from '../../workspace/nodes/unsynced.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { listUnreadFiles } from '../logs/unread.ts';
-import { clusterHistory, toRecordLocation } from './cluster.ts';
+import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
 
 /**
  * Answers `logLens.nodes` with the servers in the logs, and their roles over time. Rejects with the signal's

@@ -1,6 +1,6 @@
 import { knownPeriodOf } from '../../correlation/serverRole.ts';
 import { type Cluster, isAnonymous, type Server } from '../../facts/cluster.ts';
-import { type History, runsWhere } from '../../facts/history/history.ts';
+import { type History, runsWhere } from '../../facts/state/history/history.ts';
 import type { Interval, Span } from '../../log/instant.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import type { RoleSpan } from '../../protocol/timeline.ts';

@@ -1,5 +1,6 @@
 import { t } from '#translate';
 import type { Disruption } from '../../facts/sessions/disruption.ts';
+import { disruptionsOfClients } from '../../findings/clients/expiredSessions.ts';
 import { type DiagnosedDisruption, withCauses } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { listsBy } from '../../log/listsBy.ts';
@@ -8,7 +9,6 @@ import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { formatSessionId } from '../../zookeeper/ids.ts';
-import { disruptionsOfClients } from './expiredSessions.ts';
 
 /** The maximum number of disruptions that are diagnosed for one client's lane. The latest are kept. */
 const MAX_DIAGNOSED_IN_LANE = 200;

@@ -5,12 +5,12 @@ import { withoutColourCodes } from '../../log/copiedText.ts';
 import { instant } from '../../log/instant.ts';
 import type { SessionAnswer, SessionLine } from '../../protocol/session.ts';
 import { truncated } from '../../protocol/truncated.ts';
+import { findReferences, logsToSearch } from '../../search/references.ts';
+import { searchTargetOfSession } from '../../search/searchTarget.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { distinctLogs } from '../../workspace/copies/distinctLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { referencesInNotes } from '../navigation/notesReferences.ts';
-import { findReferences, logsToSearch } from '../navigation/references.ts';
-import { searchTargetOfSession } from '../navigation/searchTarget.ts';
 
 /** How many lines of each log are read, and how many rows it gets. Half are from its start, and half from its end. */
 const MAX_READ_LINES = 2_000;

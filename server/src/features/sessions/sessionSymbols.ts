@@ -1,10 +1,10 @@
 import { t } from '#translate';
 import { type SymbolInformation, SymbolKind } from 'vscode-languageserver-types';
-import { formatSessionId, readSessionId } from '../../zookeeper/ids.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
+import { formatSessionId, readSessionId } from '../../zookeeper/ids.ts';
+import { creationMention } from '../navigation/sessionDefinition.ts';
 import { myidsText } from './decodedId.ts';
 import { sharedMyids, countText } from './session.ts';
-import { creationMention } from './sessionDefinition.ts';
 
 /** The maximum number of results. The user can type another digit to narrow them. */
 const MAX_SESSIONS = 100;

@@ -1,4 +1,5 @@
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
+import { isDecodedFormat } from '../../log/decodedFormats.ts';
 import type { Span } from '../../log/instant.ts';
 import { addTo, listsBy } from '../../log/listsBy.ts';
 import type { Chart, ChartedMessage } from '../../protocol/charts.ts';
@@ -8,11 +9,10 @@ import { visibleText } from '../../protocol/visibleText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { mergedRecords } from '../merge/mergedRecords.ts';
-import { mainQuantity, type Quantity } from '../merge/quantities.ts';
-import { withFilter } from '../merge/recordFilter.ts';
-import { allDatedLogs, mergeSources } from '../merge/sources.ts';
-import { isDecodedFormat } from '../render/decodedFormats.ts';
+import { mergedRecords } from '../allLogs/mergedRecords.ts';
+import { mainQuantity, type Quantity } from '../allLogs/quantities.ts';
+import { withFilter } from '../allLogs/recordFilter.ts';
+import { allDatedLogs, mergeSources } from '../allLogs/sources.ts';
 import { timeOfLog } from './axis.ts';
 
 /** A server with more records of the message is named as too large. */

@@ -13,8 +13,8 @@ import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { rotationSets } from '../../workspace/rotation/rotation.ts';
 import { shortList } from '../../workspace/skippedFiles.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { limitRawSamples } from '../merge/rawSamples.ts';
-import { allDatedLogs, hasDates, originalLogs } from '../merge/sources.ts';
+import { limitRawSamples } from '../allLogs/rawSamples.ts';
+import { allDatedLogs, hasDates, originalLogs } from '../allLogs/sources.ts';
 
 /** One for each thread that may count. */
 const CONCURRENCY = 4;

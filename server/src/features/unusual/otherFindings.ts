@@ -1,10 +1,10 @@
+import { prepareProblems } from '../../findings/list/problems.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { INCIDENT_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { prepareProblems } from '../incidents/problems.ts';
 import type { UnusualEvent } from './events.ts';
 import { traitsOf } from './messageTraits.ts';
 

@@ -1,3 +1,4 @@
+import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import {
   type Finding,
@@ -8,7 +9,6 @@ import {
 import type { Unusual, UnusualRow } from '../../protocol/unusual.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { prepareForDisplay } from '../render/prepareForDisplay.ts';
 import { isQuickToFind } from './countLogs.ts';
 import type { UnusualEvent } from './events.ts';
 import type { Focus } from './focus.ts';

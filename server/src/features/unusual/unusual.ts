@@ -1,5 +1,7 @@
 import { mayBePlanned } from '../../diagnosis/traits.ts';
 import { burstsAcross } from '../../facts/routine/acrossLogs.ts';
+import { isHarmlessWork } from '../../findings/harm.ts';
+import { unusualInExcerpts } from '../../findings/list/unusualInExcerpts.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
@@ -11,8 +13,6 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { originOf } from '../../workspace/origin.ts';
 import { incompleteFileNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { unusualInExcerpts } from '../incidents/unusualInExcerpts.ts';
-import { isHarmlessWork } from '../findings/harm.ts';
 import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
 import { findEvents, type UnusualEvent } from './events.ts';
 import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';

@@ -1,11 +1,11 @@
 import { t } from '#translate';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
+import type { Cell, OutputBlock } from '../../output/blocks.ts';
+import { locationText, type OutputStyle } from '../../output/incidentBlocks.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { formatCount } from '../../protocol/units.ts';
 import type { Trouble, Unusual, UnusualRow } from '../../protocol/unusual.ts';
-import type { Cell, OutputBlock } from '../render/blocks.ts';
-import { locationText, type OutputStyle } from '../render/incidentBlocks.ts';
 
 /** With more troubles than this, those that have no row between them share a mark. */
 const MAX_SEPARATE_MARKS = 30;

@@ -5,12 +5,12 @@ import { instant } from '../../log/instant.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { maskSecrets } from '../../log/secrets.ts';
 import { formatMoment, offsetLabel } from '../../log/zone.ts';
+import { type Cell, type CodeCell, linkedText, type OutputBlock } from '../../output/blocks.ts';
 import { formatDataSize } from '../../protocol/dataSize.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { formatCount } from '../../protocol/units.ts';
 import type { Subtree, ZnodeCopy, Znodes } from '../../protocol/znodes.ts';
-import { type Cell, type CodeCell, linkedText, type OutputBlock } from '../render/blocks.ts';
 import { namesOf, sameCopies, type Verdict, verdictsOf } from './verdictTexts.ts';
 import { noDataText } from './znodes.ts';
 

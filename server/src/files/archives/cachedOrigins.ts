@@ -1,9 +1,9 @@
 import { deserialize, serialize } from 'node:v8';
 import { parseFingerprint } from '../../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { type Origins, originsOf } from '../exports/exports.ts';
 import type { LogFile } from '../logFile.ts';
 import type { LogReader } from '../logReader.ts';
-import { type Origins, originsOf } from './exports.ts';
 
 /** A smaller export is converted in a moment. */
 const MIN_CACHED_EXPORT_BYTES = 1 << 20;

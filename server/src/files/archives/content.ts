@@ -1,22 +1,22 @@
-import { HEAD_BYTES } from '../../formats/detect.ts';
-import type { LogCache } from '../../passes/passRunner.ts';
-import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
-import { withoutLeadingNuls } from '../../reading/source/hole.ts';
-import { statOf } from '../../reading/source/quickFileCalls.ts';
-import { hasCrLineEnds, withLineFeeds } from '../../reading/text/lineEnds.ts';
-import { ENCODING_SAMPLE_BYTES, utf16In, utf8Of } from '../../reading/text/encodings.ts';
-import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { unpackDeflate } from '../../decoders/unpack/inflate.ts';
 import { BUNDLE_LIMITS, Damaged, LimitReached, type Limits } from '../../decoders/unpack/limits.ts';
 import { entrySource, type TarEntry } from '../../decoders/unpack/tar.ts';
 import { type CompressionFormat, unpackStream } from '../../decoders/unpack/unpackers.ts';
 import { withinLimits } from '../../decoders/unpack/withinLimits.ts';
 import type { ZipEntry } from '../../decoders/unpack/zip.ts';
-import { cachedLog } from './cachedExport.ts';
+import { HEAD_BYTES } from '../../formats/detect.ts';
+import type { LogCache } from '../../passes/passRunner.ts';
+import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
+import { withoutLeadingNuls } from '../../reading/source/hole.ts';
+import { statOf } from '../../reading/source/quickFileCalls.ts';
+import { ENCODING_SAMPLE_BYTES, utf16In, utf8Of } from '../../reading/text/encodings.ts';
+import { hasCrLineEnds, withLineFeeds } from '../../reading/text/lineEnds.ts';
+import { type TaskControl, Yielder } from '../../reading/yielder.ts';
+import { cachedLog } from '../exports/cachedExport.ts';
+import { writeLog } from '../exports/exportedLog.ts';
+import { type ExportKind, wholeExport } from '../exports/exports.ts';
 import { untilBulkyRest } from './collectedArchive.ts';
 import type { CostlyContent } from './costlyContent.ts';
-import { writeLog } from './exportedLog.ts';
-import { type ExportKind, wholeExport } from './exports.ts';
 import type { UnpackInto, UnpackedBytes, UnpackedStore } from './unpackedStore.ts';
 
 /** The bytes of a file on disk or in an archive. They are decompressed on first use. */

@@ -1,7 +1,7 @@
 import { cached } from '../../log/cached.ts';
 import { recogniseFile } from '../../passes/recogniseFile.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
-import { documentExportIn } from '../archives/exports.ts';
+import { documentExportIn } from '../exports/exports.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import type { LogReader, OpenedLog } from '../logReader.ts';
 

@@ -6,9 +6,9 @@ import {
   isRotatedByLogger,
   looksWrapped,
 } from '../../formats/detect.ts';
-import { inPlace } from '../../formats/notes/pastedLine.ts';
-import { restoredDialect } from '../../formats/notes/restoredDialect.ts';
-import { restoredLog } from '../../formats/notes/restorePaste.ts';
+import { inPlace } from '../../formats/paste/pastedLine.ts';
+import { restoredDialect } from '../../formats/paste/restoredDialect.ts';
+import { restoredLog } from '../../formats/paste/restorePaste.ts';
 import { textSource } from '../../reading/source/byteSource.ts';
 import { hasLogName, isOnlyThreadDump } from '../excerpts/notesLog.ts';
 import type { LogFile } from '../logFile.ts';

@@ -2,12 +2,12 @@
 import { dirname, join } from 'node:path';
 import { t } from '#translate';
 import { detectGenericLog, looksWrapped, type Recognised, statedIn } from '../../formats/detect.ts';
-import { journalModeAdvice } from '../../formats/exports.ts';
+import { journalModeAdvice } from '../../formats/exports/index.ts';
 import type { Stated } from '../../log/wrapping.ts';
 import { tryReadHead } from '../../passes/recogniseFile.ts';
 import { SMALL_BYTES } from '../../passes/sampleLines.ts';
-import { type Export, lineExportIn, tooLargeText, whyHostsAreMissing } from '../archives/exports.ts';
 import { describeForeign } from '../attachment.ts';
+import { type Export, lineExportIn, tooLargeText, whyHostsAreMissing } from '../exports/exports.ts';
 import type { LogFile, Unusable } from '../logFile.ts';
 import { type LinesOfServer, logsInFile, serversInFile } from '../serversInFile.ts';
 import { wrappedOutputsIn } from '../wrappedOutputs.ts';

@@ -1,6 +1,4 @@
 import { t } from '#translate';
-import { errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
-import { programAmong, programsIn, reactionOf } from '../../zookeeper/programs/index.ts';
 import {
   type ClientEventKind,
   configuredTimeoutOn,
@@ -8,8 +6,10 @@ import {
   type ParsedClientLine,
 } from '../../log/clientEvent.ts';
 import type { Explanation, Token } from '../../log/token.ts';
-import { knownMessageIn } from '../tolerant/messages.ts';
-import { suffixStart } from '../tolerant/prefix.ts';
+import { errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
+import { programAmong, programsIn, reactionOf } from '../../zookeeper/programs/index.ts';
+import { knownMessageIn } from '../paste/messages.ts';
+import { suffixStart } from '../paste/prefix.ts';
 import { explainException, linesAfter } from '../zookeeper/exceptions.ts';
 import { titleOf } from '../zookeeper/explain.ts';
 import { fillGapsWithExplanation } from '../zookeeper/tokens.ts';

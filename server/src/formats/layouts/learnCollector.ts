@@ -1,6 +1,6 @@
 import { countBelow } from '../../log/bisect.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
-import { restoreLine } from '../restoreLine.ts';
+import { restoreLine } from '../paste/restoreLine.ts';
 import { type LogCollector, hasContent, chainCollectors, plainLine } from './collector.ts';
 import { hasMessageName, learnJsonCollector } from './json.ts';
 import { jsonValuesIn } from './jsonLine.ts';

@@ -1,8 +1,8 @@
 import { withoutTerminalCodes } from '../../log/copiedText.ts';
 import { loggerTextStart, STACK_TRACE } from '../layouts/loggerTextStart.ts';
-import { isPrefix } from '../tolerant/prefix.ts';
-import { readLine } from '../tolerant/readLine.ts';
-import { type PastedLine, slice } from './pastedLine.ts';
+import { type PastedLine, slice } from '../paste/pastedLine.ts';
+import { isPrefix } from '../paste/prefix.ts';
+import { readLine } from '../paste/readLine.ts';
 
 /** The part of a pasted line that a program may have written. */
 export interface CleanLine extends PastedLine {

@@ -1,6 +1,6 @@
 import { hasZooKeeperId } from '../clients/ids.ts';
 import { clientReader } from '../clients/reader.ts';
-import { readLine } from '../tolerant/readLine.ts';
+import { readLine } from '../paste/readLine.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { ownerOf } from '../zookeeper/lineOwner.ts';
 import { hasServerSign } from '../zookeeper/serverSigns.ts';

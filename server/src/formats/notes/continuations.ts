@@ -1,10 +1,10 @@
 // People interrupt a log to comment on it. This file decides whether the lines below a comment continue that log.
 import { USUAL_DISORDER_MS } from '../../log/tolerances.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
-import { dateIn } from '../tolerant/prefix.ts';
+import { documentLinesOf } from '../paste/pastedLine.ts';
+import { dateIn } from '../paste/prefix.ts';
 import type { CleanLine } from './cleanLine.ts';
 import type { Excerpt } from './excerpts.ts';
-import { documentLinesOf } from './pastedLine.ts';
 import { hasClientLines, isServerHeader } from './quotedLogs.ts';
 
 /** After a longer time, an excerpt is about another event. */

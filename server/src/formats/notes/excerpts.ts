@@ -1,5 +1,7 @@
 import { listsBy } from '../../log/listsBy.ts';
 import { type MarkdownBlock, markdownBlocks } from '../../markdown/blocks.ts';
+import { type PastedLine, slice } from '../paste/pastedLine.ts';
+import { restorePaste } from '../paste/restorePaste.ts';
 import {
   type CleanLine,
   embeddedLogLine,
@@ -8,9 +10,7 @@ import {
   opensQuotation,
   withoutFrame,
 } from './cleanLine.ts';
-import { type PastedLine, slice } from './pastedLine.ts';
 import { promptOn } from './prompts.ts';
-import { restorePaste } from './restorePaste.ts';
 
 /** Lines that were copied together, from one command or one file. */
 export interface Excerpt {

@@ -7,10 +7,10 @@ import { errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
 import { reactionOn } from '../clients/programLines.ts';
 import { clientReader } from '../clients/reader.ts';
 import { myidOn } from '../detect.ts';
+import { knownMessageIn } from '../paste/messages.ts';
+import { suffixStart } from '../paste/prefix.ts';
+import { type PastedLine, readLine } from '../paste/readLine.ts';
 import { CLICKHOUSE_KEEPER } from '../refusal.ts';
-import { knownMessageIn } from '../tolerant/messages.ts';
-import { suffixStart } from '../tolerant/prefix.ts';
-import { type PastedLine, readLine } from '../tolerant/readLine.ts';
 import { divideText } from './excerpts.ts';
 
 const MAX_LINE_LENGTH = 2_000;

@@ -1,17 +1,17 @@
-import { parseZxid } from '../../zookeeper/ids.ts';
-import { decodeLearnerPing } from '../../zookeeper/learnerPing.ts';
 import type { Colour } from '../../log/colour.ts';
 import type { Dialect, LogFormat } from '../../log/format.ts';
 import { NO_STAMP } from '../../log/instant.ts';
 import type { Token } from '../../log/token.ts';
+import { parseZxid } from '../../zookeeper/ids.ts';
+import { decodeLearnerPing } from '../../zookeeper/learnerPing.ts';
 import { withProgramIds } from '../clients/ids.ts';
 import { ownLinesOnly } from '../ownLinesOnly.ts';
+import type { PastedLine } from '../paste/pastedLine.ts';
+import { restoredDialect } from '../paste/restoredDialect.ts';
 import type { Recognised } from '../recognised.ts';
 import { anyLayoutColours, idColours } from '../zookeeper/colours.ts';
 import { tokensOf } from '../zookeeper/tokens.ts';
 import { valuesIn } from '../zookeeper/values.ts';
-import type { PastedLine } from './pastedLine.ts';
-import { restoredDialect } from './restoredDialect.ts';
 
 /** Notes in Markdown or plain text. No detection asks this format: see `quotations.ts`. */
 const notes: LogFormat = {

@@ -1,7 +1,7 @@
 import { only } from '../../log/listsBy.ts';
 import { clientReader } from '../clients/reader.ts';
 import { myidOn } from '../detect.ts';
-import { readLine } from '../tolerant/readLine.ts';
+import { readLine } from '../paste/readLine.ts';
 import { zookeeper } from '../zookeeper/index.ts';
 import { hasClientLines, type QuotedLog } from './quotedLogs.ts';
 import { recordsOf } from './writers.ts';

@@ -1,9 +1,9 @@
 import { detectAny } from '../detect.ts';
+import { inPlace, type PastedLine } from '../paste/pastedLine.ts';
 import type { CleanLine } from './cleanLine.ts';
 import { joinContinuations } from './continuations.ts';
 import { divideText } from './excerpts.ts';
 import { type OwnedLog, withOwners } from './owners.ts';
-import { inPlace, type PastedLine } from './pastedLine.ts';
 import { logsInExcerpt, type QuotedLog } from './quotedLogs.ts';
 
 // The one reader of notes, selections and standard input.

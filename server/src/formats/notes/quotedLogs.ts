@@ -2,7 +2,7 @@ import type { LogPart } from '../../log/format.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { clientReader } from '../clients/reader.ts';
 import { detectAny, partsIn, type Recognised } from '../detect.ts';
-import { readLine } from '../tolerant/readLine.ts';
+import { readLine } from '../paste/readLine.ts';
 import { zookeeper } from '../zookeeper/index.ts';
 import type { CleanLine } from './cleanLine.ts';
 import type { Excerpt } from './excerpts.ts';

@@ -1,7 +1,7 @@
 import { listsBy } from '../../log/listsBy.ts';
 import { USUAL_DISORDER_MS } from '../../log/tolerances.ts';
 import { myidOn, ServerAttribution } from '../detect.ts';
-import { readLine } from '../tolerant/readLine.ts';
+import { readLine } from '../paste/readLine.ts';
 import type { CleanLine } from './cleanLine.ts';
 import type { LinesOfLayout } from './layoutsInExcerpt.ts';
 

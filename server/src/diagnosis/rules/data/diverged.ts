@@ -3,7 +3,7 @@ import { reconcile } from '../../../advice/dataPlan.ts';
 import { type Cluster, isServing, periodAt } from '../../../facts/cluster.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, formatServerTime, serverName } from '../../../facts/names.ts';
-import { nextServing } from '../../../facts/roles/periods.ts';
+import { nextServing } from '../../../facts/state/roles/periods.ts';
 import { digestMismatchesOf, findCleanStart } from '../../../facts/storage/digestMismatches.ts';
 import { collectMessages, type MessageGroup, problemFields } from '../../repeats.ts';
 import type { Repair, Rule } from '../../rule.ts';

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { ifStillOut, reconcile } from '../../../advice/dataPlan.ts';
+import { errorsDuring } from '../../../facts/state/outages/fatalErrors.ts';
 import { SERVER_FAILURES } from '../../../zookeeper/exceptions/serverFailures.ts';
-import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
 const REFUSAL = /Leaders epoch, (\d{1,10}) is less than accepted epoch, (\d{1,10})/;

@@ -5,12 +5,12 @@ import { supports } from '../../../advice/names.ts';
 import { hasClaimedVolumes } from '../../../advice/pods.ts';
 import { changeSetting } from '../../../advice/settings.ts';
 import type { Advice } from '../../../advice/step.ts';
-import { SERVER_FAILURES } from '../../../zookeeper/exceptions/serverFailures.ts';
-import { hasChange } from '../../../zookeeper/version.ts';
 import { type Cluster, isPartlyLogged, isServing } from '../../../facts/cluster.ts';
-import { errorsDuring, type FatalError } from '../../../facts/outages/fatalErrors.ts';
 import { runAt } from '../../../facts/setup/banners.ts';
 import { versionOf } from '../../../facts/setup/versions.ts';
+import { errorsDuring, type FatalError } from '../../../facts/state/outages/fatalErrors.ts';
+import { SERVER_FAILURES } from '../../../zookeeper/exceptions/serverFailures.ts';
+import { hasChange } from '../../../zookeeper/version.ts';
 import { errorRule } from '../../errorRule.ts';
 
 export const noSnapshot = errorRule({

@@ -1,10 +1,10 @@
 import { t } from '#translate';
 import { repairData } from '../../../advice/dataPlan.ts';
+import { asEvidence } from '../../../facts/evidence.ts';
+import { errorsDuring, type FatalError, NO_SNAPSHOT } from '../../../facts/state/outages/fatalErrors.ts';
 import { statesFailure } from '../../../zookeeper/exceptions/failure.ts';
 import { HOST_FAILURES } from '../../../zookeeper/exceptions/hostFailures.ts';
 import { SERVER_FAILURES } from '../../../zookeeper/exceptions/serverFailures.ts';
-import { asEvidence } from '../../../facts/evidence.ts';
-import { errorsDuring, type FatalError, NO_SNAPSHOT } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
 /** An intact snapshot is also skipped if it cannot be read, or if it exceeds jute.maxbuffer. */

@@ -3,8 +3,8 @@ import { dataProcedure, ifFolderIsGone, ifStillOut } from '../../../advice/dataP
 import { formatTargets } from '../../../advice/deployment.ts';
 import { writeMyid } from '../../../advice/members.ts';
 import { restart } from '../../../advice/restart.ts';
+import { wasAvailableBefore } from '../../../facts/state/outages/fatalErrors.ts';
 import { SERVER_FAILURES } from '../../../zookeeper/exceptions/serverFailures.ts';
-import { wasAvailableBefore } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
 export const dataWiped = errorRule({

@@ -2,7 +2,7 @@ import { t } from '#translate';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { messagesWith } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
-import { onsetOf, troublesAtStart } from '../../../facts/outages/failures.ts';
+import { onsetOf, troublesAtStart } from '../../../facts/state/outages/failures.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { messageGroupOf, problemFields } from '../../repeats.ts';

@@ -3,9 +3,9 @@ import { directoryNames } from '../../../advice/data.ts';
 import { dataProcedure, ifStillOut } from '../../../advice/dataPlan.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { restart } from '../../../advice/restart.ts';
+import { errorsAtOnset } from '../../../facts/state/outages/fatalErrors.ts';
 import { statesFailure } from '../../../zookeeper/exceptions/failure.ts';
 import { HOST_FAILURES } from '../../../zookeeper/exceptions/hostFailures.ts';
-import { errorsAtOnset } from '../../../facts/outages/fatalErrors.ts';
 import { errorRule } from '../../errorRule.ts';
 
 export const diskIoError = errorRule({

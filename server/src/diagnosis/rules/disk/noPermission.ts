@@ -6,7 +6,7 @@ import { restart, restartIfStillOut } from '../../../advice/restart.ts';
 import { pathArg, shell } from '../../../advice/shell.ts';
 import { type AdviceStep, sentences, type Steps } from '../../../advice/step.ts';
 import type { Server } from '../../../facts/cluster.ts';
-import { wasAvailableBefore } from '../../../facts/outages/fatalErrors.ts';
+import { wasAvailableBefore } from '../../../facts/state/outages/fatalErrors.ts';
 import { failsToCreateFolder } from '../../../facts/storage/dataStates.ts';
 import { HOST_FAILURES } from '../../../zookeeper/exceptions/hostFailures.ts';
 import { withEnglishErrors } from '../../../zookeeper/exceptions/systemErrors.ts';

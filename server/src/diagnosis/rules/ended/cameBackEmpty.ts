@@ -2,9 +2,9 @@ import { t } from '#translate';
 import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence, type Evidence } from '../../../facts/evidence.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import { periodsBegunIn } from '../../../facts/roles/periods.ts';
-import { findEmptyStart } from '../../../facts/roles/staticMembership.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
+import { periodsBegunIn } from '../../../facts/state/roles/periods.ts';
+import { findEmptyStart } from '../../../facts/state/roles/staticMembership.ts';
 import { only } from '../../../log/listsBy.ts';
 import type { Finding, Rule } from '../../rule.ts';
 

@@ -13,8 +13,8 @@ import {
   reportsOfPod,
 } from '../../../facts/kubernetes/reports.ts';
 import { deletionIn, isReplaced } from '../../../facts/kubernetes/rollouts.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import { periodBegunBy } from '../../../facts/roles/periods.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
+import { periodBegunBy } from '../../../facts/state/roles/periods.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding, Rule } from '../../rule.ts';
 

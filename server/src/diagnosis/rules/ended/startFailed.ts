@@ -3,9 +3,13 @@ import { restartIfStillOut } from '../../../advice/restart.ts';
 import { sentences } from '../../../advice/step.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { lastExplainedError, lastRunIn } from '../../../facts/outages/explainedErrors.ts';
-import { exceptionInText, failedStarts, startFailuresText } from '../../../facts/outages/failedStarts.ts';
-import { errorsDuring } from '../../../facts/outages/fatalErrors.ts';
+import { lastExplainedError, lastRunIn } from '../../../facts/state/outages/explainedErrors.ts';
+import {
+  exceptionInText,
+  failedStarts,
+  startFailuresText,
+} from '../../../facts/state/outages/failedStarts.ts';
+import { errorsDuring } from '../../../facts/state/outages/fatalErrors.ts';
 import type { Rule } from '../../rule.ts';
 import { errorTexts } from '../exceptions/texts.ts';
 

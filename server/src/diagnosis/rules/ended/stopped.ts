@@ -8,7 +8,7 @@ import { podOf } from '../../../facts/kubernetes/pods.ts';
 import { type Report, reportSentence } from '../../../facts/kubernetes/reports.ts';
 import { isDeletion, wasRolledOut } from '../../../facts/kubernetes/rollouts.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { withEmptyReturn } from './cameBackEmpty.ts';
 import {

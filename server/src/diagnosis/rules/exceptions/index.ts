@@ -1,11 +1,11 @@
 import { t } from '#translate';
-import type { FailureCategory } from '../../../zookeeper/exceptions/failure.ts';
-import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { readExceptionOf, thrownBy } from '../../../facts/messages/stackTrace.ts';
-import { errorsAtOnset } from '../../../facts/outages/fatalErrors.ts';
 import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
+import { errorsAtOnset } from '../../../facts/state/outages/fatalErrors.ts';
+import type { FailureCategory } from '../../../zookeeper/exceptions/failure.ts';
+import { exceptionTexts } from '../../../zookeeper/exceptions/readException.ts';
 import type { Rule } from '../../rule.ts';
 import { failedPhrase, quoteThrown } from './texts.ts';
 

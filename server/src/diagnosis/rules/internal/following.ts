@@ -3,14 +3,14 @@ import type { Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
-import { significantDefects, isDefect } from '../../../facts/outages/defects.ts';
+import { persists } from '../../../facts/peers/joinLog.ts';
+import { significantDefects, isDefect } from '../../../facts/state/outages/defects.ts';
 import {
   errorsAtOnset,
   errorsDuring,
   type FatalError,
   withReason,
-} from '../../../facts/outages/fatalErrors.ts';
-import { persists } from '../../../facts/peers/joinLog.ts';
+} from '../../../facts/state/outages/fatalErrors.ts';
 import { describeError } from '../../errorRule.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
 import type { Finding, Rule } from '../../rule.ts';

@@ -2,19 +2,19 @@ import { t } from '#translate';
 import type { Deployment } from '../../../advice/deployment.ts';
 import { checkPort } from '../../../advice/inspect.ts';
 import type { Advice } from '../../../advice/step.ts';
-import { hasChange } from '../../../zookeeper/version.ts';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../facts/evidence.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { type PeerAddress, showAddress } from '../../../facts/peers/addresses.ts';
 import type { Dial } from '../../../facts/peers/dials.ts';
 import { isOnlySuspected } from '../../../facts/peers/joinLog.ts';
 import type { Listener } from '../../../facts/peers/peers.ts';
-import { leaderDuring } from '../../../facts/roles/leaders.ts';
 import { settingsOf } from '../../../facts/setup/settings.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
+import { leaderDuring } from '../../../facts/state/roles/leaders.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
+import { hasChange } from '../../../zookeeper/version.ts';
 import type { Finding, Guess } from '../../rule.ts';
 
 /**

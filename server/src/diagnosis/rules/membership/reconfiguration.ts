@@ -2,13 +2,13 @@ import { t } from '#translate';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import {
   handoverOf,
   lineOfReconfiguration,
   possibleRemoval,
   reconfigurationText,
-} from '../../../facts/roles/reconfigurations.ts';
+} from '../../../facts/state/roles/reconfigurations.ts';
 import type { Finding, Rule } from '../../rule.ts';
 
 export const reconfiguration: Rule = {

@@ -9,7 +9,7 @@ import { type Cluster, isServing, type Server } from '../../../facts/cluster.ts'
 import { lineOfRole, asEvidence } from '../../../facts/evidence.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
-import { type StandaloneRun, standaloneRuns } from '../../../facts/roles/standalone.ts';
+import { type StandaloneRun, standaloneRuns } from '../../../facts/state/roles/standalone.ts';
 import { instant, shift } from '../../../log/instant.ts';
 import type { Finding, ProblemFinding, Rule } from '../../rule.ts';
 

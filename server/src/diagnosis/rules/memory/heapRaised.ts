@@ -3,7 +3,7 @@ import { heapContents, type HeapFiller } from '../../../advice/memory.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { formatServerTime, serverName } from '../../../facts/names.ts';
 import { maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
-import { periodsInRole } from '../../../facts/roles/periods.ts';
+import { periodsInRole } from '../../../facts/state/roles/periods.ts';
 import { type Instant, shift } from '../../../log/instant.ts';
 import type { Finding } from '../../rule.ts';
 

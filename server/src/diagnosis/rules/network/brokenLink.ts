@@ -13,9 +13,9 @@ import {
 } from '../../../facts/links/traffic/traffic.ts';
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
 import { formatServerList } from '../../../facts/names.ts';
-import { isInOwnLog, type ServerOutage } from '../../../facts/outages/outages.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
+import { isInOwnLog, type ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
 import { shift } from '../../../log/instant.ts';
 import type { Finding } from '../../rule.ts';

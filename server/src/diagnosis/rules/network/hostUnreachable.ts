@@ -3,7 +3,7 @@ import { checkKernelLog } from '../../../advice/inspect.ts';
 import type { Server } from '../../../facts/cluster.ts';
 import { lacksPackets } from '../../../facts/links/traffic/direction.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
-import { peerReportOf } from '../../../facts/outages/outages.ts';
+import { peerReportOf } from '../../../facts/state/outages/outages.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { cutOffFromLeader, findMeasuredLink, keptRunning, type MeasuredLink } from './brokenLink.ts';
 

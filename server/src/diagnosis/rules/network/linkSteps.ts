@@ -6,7 +6,7 @@ import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { type Direction, trafficOf } from '../../../facts/links/traffic/traffic.ts';
 import { lastUnansweredVote } from '../../../facts/links/votes.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import type { Finding } from '../../rule.ts';
 
 const STANDARD_MTU = 1500;

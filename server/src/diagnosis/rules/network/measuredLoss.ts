@@ -6,8 +6,8 @@ import { isBroken, lacksPackets } from '../../../facts/links/traffic/direction.t
 import { DROP_FIELDS } from '../../../facts/links/traffic/readSamples.ts';
 import type { Direction } from '../../../facts/links/traffic/traffic.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { stalledSyncs } from '../../../facts/peers/stalledSyncs.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Finding } from '../../rule.ts';
 import { cutOffFromLeader, findMeasuredLink, type MeasuredLink } from './brokenLink.ts';

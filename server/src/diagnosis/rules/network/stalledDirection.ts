@@ -4,8 +4,8 @@ import { type Cluster, periodAt, type Server, troublesBetween } from '../../../f
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
 import { atOnceMs } from '../../../facts/pauses/inferredFreezes.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { shift } from '../../../log/instant.ts';
 import type { Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';

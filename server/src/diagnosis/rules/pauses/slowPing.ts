@@ -5,7 +5,7 @@ import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { serverName } from '../../../facts/names.ts';
-import { isInOwnLog } from '../../../facts/outages/outages.ts';
+import { isInOwnLog } from '../../../facts/state/outages/outages.ts';
 import { hasGcLogAt } from '../../../facts/pauses/gcEvidence.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { slowPingsIn } from '../../../facts/pauses/slowPings.ts';

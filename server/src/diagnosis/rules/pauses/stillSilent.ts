@@ -4,7 +4,7 @@ import { takeThreadDump } from '../../../advice/collect.ts';
 import { checkKernelLog } from '../../../advice/inspect.ts';
 import { asTimeMark, lastLineUpTo } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { peerReportOf } from '../../../facts/outages/outages.ts';
+import { peerReportOf } from '../../../facts/state/outages/outages.ts';
 import { didHostLogAfter } from '../../../facts/pauses/hostActivity.ts';
 import { lastRecordOf } from '../../../facts/pauses/logSilences.ts';
 import { instant } from '../../../log/instant.ts';

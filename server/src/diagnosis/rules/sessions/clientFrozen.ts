@@ -2,7 +2,6 @@ import { t } from '#translate';
 import { lacksGcLog, mayRunInJvm } from '../../../advice/clients.ts';
 import { sentences } from '../../../advice/step.ts';
 import { type Cluster, troublesBetween } from '../../../facts/cluster.ts';
-import { periodBegunBy } from '../../../facts/roles/periods.ts';
 import type { ClientEvent, ClientLog } from '../../../facts/sessions/clientLogs.ts';
 import { findCausingGcPauses, hasClientGcLogAt } from '../../../facts/sessions/clientPauses.ts';
 import {
@@ -17,6 +16,7 @@ import {
 import { eventsBetween } from '../../../facts/sessions/eventsBetween.ts';
 import { findLeaderStall } from '../../../facts/sessions/leaderStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
+import { periodBegunBy } from '../../../facts/state/roles/periods.ts';
 import { type Instant, shift } from '../../../log/instant.ts';
 import type { Certainty } from '../../../protocol/incidents.ts';
 import { formatDuration } from '../../../protocol/spans.ts';

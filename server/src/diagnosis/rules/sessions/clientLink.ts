@@ -10,7 +10,7 @@ import { serverOfEvent } from '../../../facts/sessions/findDisruptions.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { wasHeldUpByFsync } from '../../../facts/sessions/serverStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
-import { historyOf, outagesIn } from '../../../facts/history/history.ts';
+import { historyOf, outagesIn } from '../../../facts/state/history/history.ts';
 import { hasRecordIn } from '../../../facts/pauses/logSilences.ts';
 import { isOnlyLoss, isSharedByHosts } from '../../../facts/sessions/witnesses.ts';
 import { instant } from '../../../log/instant.ts';

@@ -1,7 +1,6 @@
 import { t } from '#translate';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../../../facts/names.ts';
-import { periodsBegunIn } from '../../../facts/roles/periods.ts';
 import { addressesOf, countEndpoints } from '../../../facts/sessions/attempts.ts';
 import {
   clientEvidence,
@@ -13,6 +12,7 @@ import {
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
 import { findCausingServerPause } from '../../../facts/sessions/serverStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
+import { periodsBegunIn } from '../../../facts/state/roles/periods.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
 import { connectStringStep } from './connectStringStep.ts';
 import { findReadOnlyClients } from './readOnlyMode.ts';

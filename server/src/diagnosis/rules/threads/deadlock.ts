@@ -4,7 +4,7 @@ import { quotedLine } from '../../../facts/attachments/attachments.ts';
 import { dumpsDuring, type ThreadDump, threadDumps } from '../../../facts/attachments/threadDumps.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { instant } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';

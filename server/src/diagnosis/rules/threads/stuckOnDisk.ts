@@ -5,7 +5,7 @@ import { quotedLine } from '../../../facts/attachments/attachments.ts';
 import { dumpsDuring, type ThreadDump } from '../../../facts/attachments/threadDumps.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import type { Finding, Rule } from '../../rule.ts';
 
 export const stuckOnDisk: Rule = {

@@ -7,8 +7,8 @@ import {
   lastExplainedError,
   lastRejectionOf,
   lastRunIn,
-} from '../../../facts/outages/explainedErrors.ts';
-import { onsetOf } from '../../../facts/outages/failures.ts';
+} from '../../../facts/state/outages/explainedErrors.ts';
+import { onsetOf } from '../../../facts/state/outages/failures.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';

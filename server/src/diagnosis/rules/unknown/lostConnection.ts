@@ -1,8 +1,6 @@
 import { t } from '#translate';
 import { enablePauseMonitor, recordNextTime } from '../../../advice/collect.ts';
 import { askForLogs, sentences } from '../../../advice/step.ts';
-import { isSameLine } from '../../../protocol/lineLocation.ts';
-import { exceptionTexts, readException } from '../../../zookeeper/exceptions/readException.ts';
 import { askForFiles, type FileRequest, isLogUncollected } from '../../../facts/attachments/missingFiles.ts';
 import { type Cluster, isAnonymous, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
@@ -15,10 +13,12 @@ import {
 import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { loggingClassOf } from '../../../facts/messages/stackTrace.ts';
 import { serverName, capitalised } from '../../../facts/names.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import { periodsBegunIn } from '../../../facts/roles/periods.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
+import { periodsBegunIn } from '../../../facts/state/roles/periods.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
+import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
+import { exceptionTexts, readException } from '../../../zookeeper/exceptions/readException.ts';
 import type { Finding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 

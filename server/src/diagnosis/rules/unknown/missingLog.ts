@@ -14,7 +14,7 @@ import {
 } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
-import { peerReportOf } from '../../../facts/outages/outages.ts';
+import { peerReportOf } from '../../../facts/state/outages/outages.ts';
 import type { Instant } from '../../../log/instant.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { formatSpan } from '../../../protocol/spans.ts';

@@ -3,13 +3,13 @@ import { askForLogs, sentences } from '../../../advice/step.ts';
 import { askForFiles } from '../../../facts/attachments/missingFiles.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import { STATE_TOLERANCE_MS } from '../../../facts/history/coverage.ts';
 import type { Message } from '../../../facts/messages/messages.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
-import { stepDownsOf } from '../../../facts/outages/excerptOutages.ts';
-import { NEAR_MS } from '../../../facts/outages/failures.ts';
-import type { ServerOutage } from '../../../facts/outages/outages.ts';
-import { statedOutages } from '../../../facts/outages/statedOutages.ts';
+import { STATE_TOLERANCE_MS } from '../../../facts/state/history/coverage.ts';
+import { stepDownsOf } from '../../../facts/state/outages/excerptOutages.ts';
+import { NEAR_MS } from '../../../facts/state/outages/failures.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
+import { statedOutages } from '../../../facts/state/outages/statedOutages.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Finding, Rule } from '../../rule.ts';
 

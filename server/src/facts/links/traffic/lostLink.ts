@@ -7,7 +7,7 @@ import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.
 import { type Cluster, type Server, timeoutAt, troublesBetween } from '../../cluster.ts';
 import { failedWith } from '../../messages/stackTrace.ts';
 import type { TroubleMessage } from '../../messages/troubleMessage.ts';
-import { peerReportOf, type ServerOutage } from '../../outages/outages.ts';
+import { peerReportOf, type ServerOutage } from '../../state/outages/outages.ts';
 import { linesOf } from '../dropouts.ts';
 import { leaderLinkOf } from '../leaderLink.ts';
 import type { LinkLine } from '../linkLines.ts';

@@ -8,7 +8,7 @@ import { stepsBackOf } from '../../clocks/steppedClocks.ts';
 import type { Cluster, Server } from '../../cluster.ts';
 import { asEvidence, type Evidence } from '../../evidence.ts';
 import { serverName } from '../../names.ts';
-import type { ServerOutage } from '../../outages/outages.ts';
+import type { ServerOutage } from '../../state/outages/outages.ts';
 import { capturesOf } from '../usableCaptures.ts';
 import {
   type ByEnd,

@@ -6,7 +6,6 @@ import { type Cluster, isServing } from '../../../../facts/cluster.ts';
 import { type Evidence, asEvidence } from '../../../../facts/evidence.ts';
 import type { Message } from '../../../../facts/messages/messages.ts';
 import { serverName } from '../../../../facts/names.ts';
-import type { ServerOutage } from '../../../../facts/outages/outages.ts';
 import { dialsOf, peersOf } from '../../../../facts/peers/dials.ts';
 import {
   isFromLeader,
@@ -17,7 +16,8 @@ import {
   elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { firstExtra, findOutliers, type VoterList, voterLists } from '../../../../facts/peers/serverLists.ts';
-import { nextPeriod } from '../../../../facts/roles/periods.ts';
+import type { ServerOutage } from '../../../../facts/state/outages/outages.ts';
+import { nextPeriod } from '../../../../facts/state/roles/periods.ts';
 import { certaintyIf } from '../../../certainty.ts';
 import type { Rule } from '../../../rule.ts';
 import { lastLineEvidence } from '../findingParts.ts';

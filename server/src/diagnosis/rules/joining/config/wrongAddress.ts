@@ -4,7 +4,7 @@ import { checkServing, restart } from '../../../../advice/restart.ts';
 
 import type { Cluster, Server } from '../../../../facts/cluster.ts';
 import { capitalised, serverName } from '../../../../facts/names.ts';
-import type { ServerOutage } from '../../../../facts/outages/outages.ts';
+import type { ServerOutage } from '../../../../facts/state/outages/outages.ts';
 import {
   type PeerAddress,
   isLoopback,

@@ -1,11 +1,11 @@
 import { t } from '#translate';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
-import { beganWithSilence } from '../../../../facts/outages/failures.ts';
 import { isLoopback, lastAddressIn, showAddress, WILDCARD } from '../../../../facts/peers/addresses.ts';
 import { blockingDials, type Dial, failedCallbacks, peersOf } from '../../../../facts/peers/dials.ts';
 import { elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { lastFailures } from '../../../../facts/peers/lastFailures.ts';
 import { isRunning, listenerOf, isListening } from '../../../../facts/peers/peers.ts';
+import { beganWithSilence } from '../../../../facts/state/outages/failures.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import type { Rule } from '../../../rule.ts';
 import {

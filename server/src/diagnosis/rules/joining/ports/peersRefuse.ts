@@ -1,13 +1,11 @@
 import { t } from '#translate';
 import { findListener } from '../../../../advice/inspect.ts';
 import { checkServing } from '../../../../advice/restart.ts';
-import { NETWORK_FAILURES } from '../../../../zookeeper/exceptions/networkFailures.ts';
 import type { Cluster } from '../../../../facts/cluster.ts';
 import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
 import { capitalised, formatServerList, serverName } from '../../../../facts/names.ts';
-import { MAX_NORMAL_STARTUP_MS } from '../../../../facts/outages/statedOutages.ts';
 import { lastAddressIn, showAddress } from '../../../../facts/peers/addresses.ts';
 import { blockingDials, peersOf } from '../../../../facts/peers/dials.ts';
 import {
@@ -18,7 +16,9 @@ import {
   elapsedMs,
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
-import { periodsInRole } from '../../../../facts/roles/periods.ts';
+import { MAX_NORMAL_STARTUP_MS } from '../../../../facts/state/outages/statedOutages.ts';
+import { periodsInRole } from '../../../../facts/state/roles/periods.ts';
+import { NETWORK_FAILURES } from '../../../../zookeeper/exceptions/networkFailures.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
 import { dialEvidence } from '../findingParts.ts';

@@ -1,12 +1,12 @@
 import { t } from '#translate';
 import { restart } from '../../../../advice/restart.ts';
 import { changeSetting } from '../../../../advice/settings.ts';
-import { hasChange } from '../../../../zookeeper/version.ts';
 import { formatServerList } from '../../../../facts/names.ts';
-import { longestElection } from '../../../../facts/outages/elections.ts';
 import { dialsOf, peersOf } from '../../../../facts/peers/dials.ts';
 import { joinLogOf, filterByPattern, peerIdOf, elapsedMs } from '../../../../facts/peers/joinLog.ts';
 import { versionOf } from '../../../../facts/setup/versions.ts';
+import { longestElection } from '../../../../facts/state/outages/elections.ts';
+import { hasChange } from '../../../../zookeeper/version.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence } from '../findingParts.ts';
 

@@ -1,12 +1,12 @@
 import { t } from '#translate';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { sentences } from '../../../../advice/step.ts';
-import { exceptionTexts } from '../../../../zookeeper/exceptions/readException.ts';
 import { type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
-import type { ServerOutage } from '../../../../facts/outages/outages.ts';
 import { fullText, isSuperseded, startErrors } from '../../../../facts/peers/joinLog.ts';
 import { missingTicketsAround } from '../../../../facts/sessions/logins.ts';
+import type { ServerOutage } from '../../../../facts/state/outages/outages.ts';
+import { exceptionTexts } from '../../../../zookeeper/exceptions/readException.ts';
 import type { Finding, Rule } from '../../../rule.ts';
 import { checkKerberosLogin } from '../../clients/authReasons.ts';
 import { searchForError, statesAuthReason } from '../../exceptions/texts.ts';

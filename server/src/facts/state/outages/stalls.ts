@@ -1,0 +1,110 @@
+import { t } from '#translate';
+import { firstIndexWhere } from '../../../log/bisect.ts';
+import { type Interval, shift } from '../../../log/instant.ts';
+import { type Cluster, periodAt, type Server } from '../../cluster.ts';
+import { serverName } from '../../names.ts';
+import { keepNewest } from '../../omissions.ts';
+import { explainsOutage, pausesOfGcOnlyServers } from '../../pauses/gcOnlyServers.ts';
+import { hasRecordIn } from '../../pauses/logSilences.ts';
+import { gcPausesOf, pauseUntil, reportedPauses } from '../../pauses/serverPauses.ts';
+import { leadershipsOf } from '../roles/leaders.ts';
+import { NEAR_MS } from './failures.ts';
+import { peerReportOf, type ServerOutage } from './outages.ts';
+
+/** How many of a standalone server's latest stalls are listed. */
+const MAX_STALLS = 500;
+
+/** Finds the outages in which a server stalled but kept its role. Skips those among `knownOutages`. */
+export async function findStalls(
+  cluster: Cluster,
+  knownOutages: readonly ServerOutage[],
+): Promise<ServerOutage[]> {
+  const stalls: ServerOutage[] = [];
+  for (const server of cluster.servers)
+    stalls.push(
+      ...keepNewest(await stallsOfStandalone(server), MAX_STALLS, cluster, () =>
+        t('Only the last {0} stalls of {1} are listed.', MAX_STALLS, serverName(server)),
+      ),
+    );
+  stalls.push(...(await leadersFrozenToo(cluster, knownOutages)));
+  const hasServerLogs = cluster.servers.length > 0;
+  for (const pause of await pausesOfGcOnlyServers(cluster)) {
+    const { server, from, to } = pause;
+    // If there are server logs too, the GC log of an unknown host may belong to any program.
+    if (to - from < server.timeoutMs || (hasServerLogs && server.myid === undefined)) continue;
+    if ([...knownOutages, ...stalls].some((outage) => explainsOutage(pause, outage))) continue;
+    const period = { from, to, role: 'unknown' } as const;
+    stalls.push({ server, from, to, lostRole: period, nextRole: period, stall: { pause } });
+  }
+  return stalls;
+}
+
+/**
+ * Finds leaders that froze together with their followers. Such a leader keeps its role if the followers
+ * resume before its next quorum check.
+ */
+async function leadersFrozenToo(
+  cluster: Cluster,
+  knownOutages: readonly ServerOutage[],
+): Promise<ServerOutage[]> {
+  const stalls: ServerOutage[] = [];
+  for (const outage of knownOutages) {
+    const { server: follower, lostRole } = outage;
+    const report = peerReportOf(outage);
+    const timedOutAt = report?.how === 'silence' ? report.loggedAt : undefined;
+    const at = timedOutAt ?? outage.from;
+    const leader = leadershipAt(cluster, at - follower.timeoutMs);
+    // A leader that steps down has an outage of its own.
+    if (lostRole.role !== 'following' || !leader || leader.to < at + follower.timeoutMs / 2) continue;
+    const { server } = leader;
+    const timeoutSpan = { from: shift(at, -server.timeoutMs), to: shift(at, -server.pingMs) };
+    if (
+      stalls.some(({ from, to }) => from <= at && timeoutSpan.to <= to) ||
+      (await hasRecordIn(server.logs, timeoutSpan))
+    )
+      continue;
+    const pause = await pauseUntil(at, server, cluster);
+    const period = pause && periodAt(server, pause.from);
+    const keptMs = Math.max(server.timeoutMs / 2, NEAR_MS);
+    if (!period || period.to <= pause.to + keptMs) continue;
+    const hasTimedOutOnResume = pause.isLowerBound === true && timedOutAt !== undefined;
+    if (pause.to - pause.from > server.timeoutMs || hasTimedOutOnResume)
+      stalls.push({
+        server,
+        from: pause.from,
+        to: pause.to,
+        lostRole: period,
+        nextRole: period,
+        stall: { pause },
+      });
+  }
+  return stalls;
+}
+
+const leadershipAt = (cluster: Cluster, at: number): ReturnType<typeof leadershipsOf>[number] | undefined => {
+  const all = leadershipsOf(cluster);
+  return all[firstIndexWhere(all, (each) => each.from > at) - 1];
+};
+
+/** Finds where a standalone server stalled for longer than the shortest session timeout, two ticks. */
+async function stallsOfStandalone(server: Server): Promise<ServerOutage[]> {
+  const { periods, troubles, pingMs } = server;
+  const first = periods[0];
+  const last = periods.at(-1);
+  if (!first || !last || !periods.some(({ role }) => role === 'standalone')) return [];
+  const stalls: ServerOutage[] = [];
+  const add = ({ from, to }: Interval, stall: NonNullable<ServerOutage['stall']>): void => {
+    const period = periodAt(server, from);
+    if (period?.role !== 'standalone' || to - from < 4 * pingMs) return;
+    // Skip overlapping stalls: the GC log and the pause monitor report the same pause, and a pause also
+    // prolongs the fsync that it interrupts.
+    if (!stalls.some((other) => other.from < to && from < other.to))
+      stalls.push({ server, from, to, lostRole: period, nextRole: period, stall });
+  };
+  for (const pause of await gcPausesOf(server)) add(pause, { pause });
+  for (const pause of reportedPauses(server, { from: first.from, to: last.to })) add(pause, { pause });
+  for (const fsync of troubles)
+    if (fsync.category === 'disk-slow')
+      add({ from: shift(fsync.at, -(fsync.ms ?? 0)), to: fsync.at }, { fsync });
+  return stalls.sort((a, b) => a.from - b.from);
+}
