@@ -12,8 +12,10 @@ import { LogFolder } from '../support/logFolder.ts';
 
 async function answerOf(folder: LogFolder): Promise<NodesAnswer> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
+  workspace.update({
+    folders: [folder.uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] },
+  });
   return nodes(await workspace.snapshot());
 }
 

@@ -60,7 +60,7 @@ function truthOf(lines: readonly TruthEvent[]): { t: number; event: string; id: 
 
 async function answerOf(folder: ArchiveFolder): Promise<NodesAnswer> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
+  workspace.update({ folders: [folder.uri()] });
   return nodes(await workspace.snapshot());
 }
 

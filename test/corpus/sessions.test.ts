@@ -33,8 +33,10 @@ function workspaceOf(nodes: readonly number[], change = (text: string): string =
     change(readFileSync(join(corpus, `node${node}/log/zookeeper.log`), 'utf8')),
   ]);
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [new LogFolder(new Map(texts)).uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'Asia/Shanghai' }] };
+  workspace.update({
+    folders: [new LogFolder(new Map(texts)).uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'Asia/Shanghai' }] },
+  });
   return workspace;
 }
 
@@ -172,8 +174,10 @@ describe('sessions of real servers', () => {
 
   it('are the same in a folder with all collected files, including an archive', async () => {
     const collected = new Workspace({ unsaved: () => undefined });
-    collected.folders = [uriOfFile(corpus)];
-    collected.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'Asia/Shanghai' }] };
+    collected.update({
+      folders: [uriOfFile(corpus)],
+      settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'Asia/Shanghai' }] },
+    });
     const { right, wrong } = scoreOf(await (await collected.snapshot()).sessions.all());
     assert.deepEqual([right, wrong], [1317, []]);
   });

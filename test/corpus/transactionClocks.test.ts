@@ -16,8 +16,7 @@ const SHANGHAI = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' 
 
 async function snapshotOf(folder: LogFolder): Promise<Snapshot> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = SHANGHAI;
+  workspace.update({ folders: [folder.uri()], settings: SHANGHAI });
   return workspace.snapshot();
 }
 

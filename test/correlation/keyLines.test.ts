@@ -24,8 +24,7 @@ const RECORDED = join(import.meta.dirname, '../../samples/recorded/incident');
 /** Correlates from a 1-based line of a log in a folder. */
 async function correlateFrom(folder: string, file: string, line: number): Promise<Correlation> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [uriOfFile(folder)];
-  workspace.settings = DEFAULT_SETTINGS;
+  workspace.update({ folders: [uriOfFile(folder)], settings: DEFAULT_SETTINGS });
   const snapshot = await workspace.snapshot();
   await snapshot.ensemble();
   const uri = uriOfFile(join(folder, file));

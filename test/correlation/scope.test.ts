@@ -9,8 +9,7 @@ import { LogFolder } from '../support/logFolder.ts';
 it('Correlate reads the logs of the workspace, or only the open ones', async () => {
   const folder = new LogFolder(ensemble());
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = DEFAULT_SETTINGS;
+  workspace.update({ folders: [folder.uri()], settings: DEFAULT_SETTINGS });
   const snapshot = await workspace.snapshot();
   const serversIn = async (scope: 'workspace' | 'open'): Promise<unknown[]> => {
     const params = { uri: folder.uri('zk-1/zookeeper.log'), line: 0, provisional: false, scope };

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { causesPage } from '../../scripts/causesPage.mjs';
 import { hedged } from '../../server/src/diagnosis/hedge.ts';
-import type { Diagnosed, Finding } from '../../server/src/diagnosis/rule.ts';
+import type { Diagnosed, OutageFinding } from '../../server/src/diagnosis/rule.ts';
 import { rules } from '../../server/src/diagnosis/rules/index.ts';
 import { instant } from '../../server/src/log/instant.ts';
 import { diagnose, ensemble, follows } from '../support/diagnosis.ts';
@@ -42,7 +42,7 @@ describe('every rule', () => {
 });
 
 describe('a finding that is not proven', () => {
-  const finding: Diagnosed<Finding> = {
+  const finding: Diagnosed<OutageFinding> = {
     id: 'network/timeout',
     kind: 'network',
     certainty: 'likely',

@@ -21,8 +21,7 @@ export async function clocksOf(
     ),
   );
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri('')];
-  workspace.settings = { ...DEFAULT_SETTINGS, ...settings };
+  workspace.update({ folders: [folder.uri('')], settings: { ...DEFAULT_SETTINGS, ...settings } });
   return clocks(await workspace.snapshot());
 }
 

@@ -27,7 +27,7 @@ const SERVER_1 = {
 
 function workspaceOf(files: Record<string, string | Buffer>): Workspace {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [new LogFolder(files).uri('')];
+  workspace.update({ folders: [new LogFolder(files).uri('')] });
   return workspace;
 }
 

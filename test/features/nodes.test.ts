@@ -10,8 +10,10 @@ import { LogFolder } from '../support/logFolder.ts';
 
 async function answerOf(folder: Pick<LogFolder, 'uri'>, zone = '+08:00'): Promise<NodesAnswer> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: zone }] };
+  workspace.update({
+    folders: [folder.uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: zone }] },
+  });
   return nodes(await workspace.snapshot());
 }
 

@@ -14,7 +14,7 @@ async function recordsIn(
   const { files } = logLiteral(text);
   const folder = new LogFolder(files);
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
+  workspace.update({ folders: [folder.uri()] });
   const uri = folder.uri([...files.keys()][0]);
   const { records, ...rest } = await readRecords(await workspace.snapshot(uri), { uri, ...params });
   return {

@@ -7,7 +7,7 @@ import { ArchiveFolder } from '../support/archiveFolder.ts';
 
 async function answerOf(folder: ArchiveFolder): Promise<NodesAnswer> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
+  workspace.update({ folders: [folder.uri()] });
   return nodes(await workspace.snapshot());
 }
 

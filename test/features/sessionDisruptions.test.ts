@@ -13,8 +13,7 @@ import { explainSession } from '../support/sessionDiagnosis.ts';
 
 function snapshotOf(files: Files): Promise<Snapshot> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [new LogFolder(files).uri()];
-  workspace.settings = DEFAULT_SETTINGS;
+  workspace.update({ folders: [new LogFolder(files).uri()], settings: DEFAULT_SETTINGS });
   return workspace.snapshot();
 }
 

@@ -11,8 +11,10 @@ import { BOOT_8, ids, sessionId, sessionLogs } from '../support/sessionLogs.ts';
 
 async function lookupOf(files: Record<string, string>): Promise<SessionLookup> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [new LogFolder(files).uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] };
+  workspace.update({
+    folders: [new LogFolder(files).uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }] },
+  });
   return {
     catalogue: await (await workspace.snapshot()).sessions.all(),
     nameOf: (uri) => workspace.shownPath(uri),

@@ -41,8 +41,11 @@ describe('the chart of the summary', () => {
 });
 
 describe('a page', () => {
-  const workspaceOf = (folder: LogFolder): Workspace =>
-    Object.assign(new Workspace({ unsaved: () => undefined }), { folders: [folder.uri('')] });
+  function workspaceOf(folder: LogFolder): Workspace {
+    const workspace = new Workspace({ unsaved: () => undefined });
+    workspace.update({ folders: [folder.uri('')] });
+    return workspace;
+  }
 
   it('leaves out the archive that holds all logs, as the report does', async () => {
     const tar = pack();

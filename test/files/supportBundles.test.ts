@@ -77,7 +77,7 @@ describe('a support bundle', () => {
   }))
     it(`gives the editor only its log, as a ${form}`, async () => {
       const workspace = new Workspace({ unsaved: () => undefined });
-      workspace.folders = [new LogFolder(await files()).uri()];
+      workspace.update({ folders: [new LogFolder(await files()).uri()] });
       const { logs, nonLogFiles, leftOut, isCut } = await workspace.snapshot();
       assert.deepEqual([logs.length, nonLogFiles, leftOut, isCut], [1, [], [], false]);
     });

@@ -104,7 +104,7 @@ it('a log that is truncated after it was found makes the answer incomplete, unti
 it('the tab of a deleted file leaves the answer complete', async () => {
   const folder = new LogFolder(ensemble());
   const workspace = createWorkspace(folder);
-  workspace.openUris = [folder.uri('zk-4/zookeeper.log')];
+  workspace.update({ openUris: [folder.uri('zk-4/zookeeper.log')] });
   const snapshot = await workspace.snapshot();
   assert.equal(snapshot.unreadable.length, 1);
   assert.equal((await incidents(snapshot)).omissions, undefined);

@@ -44,8 +44,7 @@ async function contextOf(
 /** Looks up a session in all logs of a folder, as the language server does for a hover. */
 async function sessionsOf(id: bigint, folder: LogFolder, settings: Settings): Promise<HoverSessions> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = settings;
+  workspace.update({ folders: [folder.uri()], settings });
   const snapshot = await workspace.snapshot();
   const catalogue = await snapshot.sessions.all();
   const answer = await withDisruptions(sessionAnswer(id, { catalogue, nameOf: snapshot.nameOf }), snapshot);

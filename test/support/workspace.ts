@@ -12,8 +12,10 @@ import type { LogFolder } from './logFolder.ts';
 /** Creates a workspace of one folder, in +08:00 unless the settings say otherwise. */
 export function createWorkspace(folder: Pick<LogFolder, 'uri'>, settings: Partial<Settings> = {}): Workspace {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }], ...settings };
+  workspace.update({
+    folders: [folder.uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: '+08:00' }], ...settings },
+  });
   return workspace;
 }
 
@@ -31,7 +33,7 @@ export function scopeOf(
 /** Correlates in a workspace, as an editor would. */
 export async function correlateIn(workspace: Workspace, params: CorrelateParams): Promise<Correlation> {
   const snapshot = await workspace.snapshot('uri' in params ? params.uri : '');
-  return correlate(snapshot, params, workspace.openUris);
+  return correlate(snapshot, params, workspace.setup.openUris);
 }
 
 /** Correlates all logs in a folder around a 0-based line of a file, and waits for the complete answer. */

@@ -8,8 +8,10 @@ import { LogFolder } from '../support/logFolder.ts';
 
 async function addressesIn(files: Readonly<Record<string, string>>): Promise<AddressBook> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [new LogFolder(files).uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
+  workspace.update({
+    folders: [new LogFolder(files).uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] },
+  });
   return (await (await workspace.snapshot()).ensemble()).addresses;
 }
 

@@ -13,8 +13,10 @@ import { correlateIn } from '../support/workspace.ts';
 
 function workspaceOf(folder: ArchiveFolder): Workspace {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
+  workspace.update({
+    folders: [folder.uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] },
+  });
   return workspace;
 }
 
@@ -159,7 +161,7 @@ describe('a correlation with compressed logs', () => {
       return answer.logs.map(({ node }) => node ?? '').sort();
     };
     assert.deepEqual(await ask(), ['node1', 'node3']);
-    workspace.openBundles = [elsewhere.uri('b/node2.zip')];
+    workspace.update({ openBundles: [elsewhere.uri('b/node2.zip')] });
     assert.deepEqual(await ask(), ['node1', 'node2', 'node3']);
   });
 
@@ -179,7 +181,7 @@ describe('a correlation with compressed logs', () => {
     folder.write('node2/zookeeper.log', zookeeperLines(0, 100));
     const workspace = workspaceOf(folder);
     const uri = folder.entryUri('node1/zookeeper.log.1.gz', 'zookeeper.log.1');
-    workspace.openUris = [uri, folder.uri('node2/zookeeper.log')];
+    workspace.update({ openUris: [uri, folder.uri('node2/zookeeper.log')] });
     const answer = await correlateIn(workspace, { uri, line: 10, scope: 'open' });
     assert.equal(answer.scope.name, 'open');
     assert.deepEqual(
@@ -193,7 +195,7 @@ describe('a correlation with compressed logs', () => {
     const folder = new ArchiveFolder();
     folder.write('node1/zookeeper.log.1.gz', gzipSync(zookeeperLines(0, 100)));
     const workspace = workspaceOf(folder);
-    workspace.previewUris = [folder.uri('node1/zookeeper.log.1.gz')];
+    workspace.update({ previewUris: [folder.uri('node1/zookeeper.log.1.gz')] });
     const snapshot = await workspace.snapshot();
     assert.equal(snapshot.logs.length, 1);
     assert.deepEqual(listUnreadFiles(snapshot), []);
@@ -235,7 +237,7 @@ describe('a correlation with compressed logs', () => {
       scope.reason,
       /; 1 archive was not opened automatically \(the limit is 2000 files and 256 MiB\)\. Open it as a log bundle$/,
     );
-    workspace.openBundles = [folder.uri('large.tar.gz')];
+    workspace.update({ openBundles: [folder.uri('large.tar.gz')] });
     assert.deepEqual((await ask()).logs.map(({ node }) => node).sort(), ['large', 'node3']);
   });
 
@@ -251,7 +253,7 @@ describe('a correlation with compressed logs', () => {
     folder.write('collected/.log-lens', '');
     const workspace = workspaceOf(folder);
     const shares: number[] = [];
-    workspace.watchExtraction = () => (share) => shares.push(share);
+    workspace.update({ watchExtraction: () => (share) => shares.push(share) });
     const { logs } = await workspace.snapshot();
     assert.deepEqual(logs.map(({ uri }) => /\w+(?=\.tar)/.exec(uri)?.[0]).sort(), ['zk1', 'zk2']);
     assert.ok(shares[0]! < 1);

@@ -23,8 +23,10 @@ async function timelineOf(lines: string, voters = 3): Promise<string[]> {
   );
   const folder = new LogFolder(new Map([...files, ['zoo.cfg', servers.join('')]]));
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
-  workspace.settings = { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] };
+  workspace.update({
+    folders: [folder.uri()],
+    settings: { ...DEFAULT_SETTINGS, zones: [{ pattern: '*', value: 'UTC' }] },
+  });
   const snapshot = await workspace.snapshot();
   const { stretches } = (await nodes(snapshot)).cluster;
   const timeOfDay = (ms: number): string => new Date(ms).toISOString().slice(11, 19);

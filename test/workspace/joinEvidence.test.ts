@@ -78,7 +78,7 @@ it('a neighbour of an open log takes part if something links it, or once it is o
   });
   const workspace = new Workspace({ unsaved: () => undefined });
   const leftOutWith = async (...names: string[]): Promise<string[]> => {
-    workspace.openUris = names.map((name) => folder.uri(name));
+    workspace.update({ openUris: names.map((name) => folder.uri(name)) });
     const { logs, leftOut } = await workspace.snapshot();
     assert.equal(logs.length + leftOut.length, 4);
     return leftOut.map(({ uri }) => nameOf(uri));

@@ -42,7 +42,7 @@ class EditedNotes {
           ? { version: this.#version, text: this.#text, isMarkdown: true }
           : undefined,
     });
-    workspace.folders = [this.folder.uri()];
+    workspace.update({ folders: [this.folder.uri()] });
     return workspace;
   }
 

@@ -51,8 +51,8 @@ describe('quickSnapshot in a workspace with a thousand logs', () => {
     await (await workspace.snapshot()).ensemble();
     const grown = await logAt(workspace, folder.write(TARGET_LOG, LINE + LINE));
     assert.equal((await workspace.quickSnapshot(grown)).find(grown.uri), grown);
-    workspace.settings = { ...workspace.settings };
-    assert.equal((await workspace.quickSnapshot(grown)).settings, workspace.settings);
+    workspace.update({ settings: { ...workspace.setup.settings } });
+    assert.equal((await workspace.quickSnapshot(grown)).settings, workspace.setup.settings);
   });
 
   it('does not reuse a running scan if the settings or the requested log have changed since it began', async () => {
@@ -64,7 +64,7 @@ describe('quickSnapshot in a workspace with a thousand logs', () => {
     /** Makes two requests with a change between them, while the scan for the first is running. */
     const askDuringScan = async (change: () => Promise<LogFile>): Promise<[Snapshot, LogFile]> => {
       let end = (): void => undefined;
-      workspace.settings = { ...workspace.settings };
+      workspace.update({ settings: { ...workspace.setup.settings } });
       workspace.logsFirst = () => new Promise((resolve) => (end = () => resolve(earlier)));
       const first = workspace.quickSnapshot(targetLog);
       await setTimeout(0);
@@ -77,10 +77,10 @@ describe('quickSnapshot in a workspace with a thousand logs', () => {
       return [await second, log];
     };
     const [reconfigured] = await askDuringScan(() => {
-      workspace.settings = { ...workspace.settings };
+      workspace.update({ settings: { ...workspace.setup.settings } });
       return Promise.resolve(targetLog);
     });
-    assert.equal(reconfigured.settings, workspace.settings);
+    assert.equal(reconfigured.settings, workspace.setup.settings);
     const [later, grown] = await askDuringScan(() => logAt(workspace, folder.write(TARGET_LOG, LINE + LINE)));
     assert.equal(later.find(grown.uri), grown);
   });
@@ -124,7 +124,7 @@ it('quickSnapshot on a slow disk uses the servers from the previous scan', async
 
 it('a workspace that reaches its file limit opens no files', async () => {
   const workspace = createWorkspace(new LogFolder({ 'a.log': LINE, 'b.log': LINE }));
-  workspace.fileLimit = 2;
+  workspace.update({ fileLimit: 2 });
   await assert.rejects(workspace.snapshot(), TooManyFiles);
   await assert.rejects(workspace.quickSnapshot(), TooManyFiles);
   assert.deepEqual(workspace.catalogue.known(), []);

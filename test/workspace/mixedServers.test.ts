@@ -92,7 +92,7 @@ describe('several servers in one file', () => {
     const folder = new LogFolder({ 'all.log': logs.join('') });
     const uri = `${folder.uri('all.log')}#server-2`;
     const workspace = createWorkspace(folder, UTC);
-    workspace.openUris = [uri];
+    workspace.update({ openUris: [uri] });
     const snapshot = await workspace.snapshot(uri);
     assert.equal(snapshot.logs.length, 3);
     assert.deepEqual(summary(await incidents(snapshot)), summary(await separate));

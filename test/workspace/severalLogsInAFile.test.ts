@@ -52,7 +52,7 @@ describe('the output of several servers in one file', () => {
   it('correlates a line of one server with the others, using the line numbers of the file', async () => {
     const folder = new LogFolder({ 'compose.log': COMPOSE });
     const workspace = new Workspace({ unsaved: () => undefined });
-    workspace.folders = [folder.uri('')];
+    workspace.update({ folders: [folder.uri('')] });
     const uri = folder.uri('compose.log');
     // A stack trace belongs to its own server's record, whatever lines are in between.
     const { pivot, logs } = await correlate(await workspace.snapshot(uri), {
@@ -144,7 +144,7 @@ it('gives each of several containers its GC log', async () => {
   ].join('\n');
   const folder = new LogFolder({ 'compose.log': text });
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri('')];
+  workspace.update({ folders: [folder.uri('')] });
   const uri = folder.uri('compose.log');
   const { gc } = await correlate(await workspace.snapshot(uri), { uri, line: 4, provisional: false });
   assert.deepEqual(

@@ -10,10 +10,10 @@ describe('a snapshot of the workspace', () => {
     const workspace = createWorkspace(folder);
     const first = await workspace.snapshot();
     const uri = folder.uri('node9/zookeeper.log');
-    workspace.openUris = [uri];
+    workspace.update({ openUris: [uri] });
     assert.equal(await workspace.snapshot(uri), first);
     assert.equal(await workspace.quickSnapshot(), first);
-    workspace.settings = { ...workspace.settings };
+    workspace.update({ settings: { ...workspace.setup.settings } });
     assert.notEqual(await workspace.snapshot(), first);
     folder.write('node9/new.log', new ServerLog(9, '10.255.0.143:2181').start('11:30:00,000', 'zk-9').text);
     assert.ok((await workspace.snapshot()).logs.some((log) => log.uri === folder.uri('node9/new.log')));

@@ -49,7 +49,7 @@ describe('the time zone of a log whose server is identified from its content', (
   it('is the same in a correlation, once the servers are known', async () => {
     const folder = new LogFolder(files);
     const workspace = new Workspace({ unsaved: () => undefined });
-    workspace.folders = [folder.uri('')];
+    workspace.update({ folders: [folder.uri('')] });
     const ask = async (): Promise<unknown> => {
       const uri = folder.uri('from-colleague/zookeeper.log');
       const { pivot } = await correlateIn(workspace, { uri, line: 0, scope: 'workspace' });

@@ -19,20 +19,27 @@ import { withKnownBug } from './bugs/withKnownBug.ts';
 import { hedged, withAssumption } from './hedge.ts';
 import { withoutLateFailure } from './lateStarts.ts';
 import { withRepair } from './repairs.ts';
-import type { Diagnosed, DiagnosedOutage, Finding, ProblemFinding, Rule, SessionFinding } from './rule.ts';
+import type {
+  Diagnosed,
+  DiagnosedOutage,
+  OutageFinding,
+  ProblemFinding,
+  Rule,
+  SessionFinding,
+} from './rule.ts';
 import { rules } from './rules/index.ts';
 import { isAggravating } from './traits.ts';
 
 const RANKS: Readonly<Record<Certainty, number>> = { proven: 0, likely: 1, possible: 2 };
 
-const rank = ({ isSymptom, isMechanism, certainty }: Finding | SessionFinding): number =>
+const rank = ({ isSymptom, isMechanism, certainty }: OutageFinding | SessionFinding): number =>
   isSymptom ? 3 : Math.max(RANKS[certainty], isMechanism ? 1.5 : 0);
 
 /**
  * Runs every rule, and returns the findings best first. Causes come before symptoms, then certainty decides,
  * then the order of the rules.
  */
-async function askRules<Result extends Finding | SessionFinding>(
+async function askRules<Result extends OutageFinding | SessionFinding>(
   cluster: Cluster,
   question: (rule: Rule) => Promise<Result | undefined> | Result | undefined,
   bugScope?: SearchScope,
@@ -56,22 +63,23 @@ const bugScopeOf = ({ server }: ServerOutage, span: Interval, cluster: Cluster):
   span,
 });
 
-const hasSameRule = (all: readonly Diagnosed<Finding>[], { id }: Diagnosed<Finding>): boolean =>
+const hasSameRule = (all: readonly Diagnosed<OutageFinding>[], { id }: Diagnosed<OutageFinding>): boolean =>
   all.some((other) => other.id === id);
 
-const isProvenCause = ({ certainty, isSymptom }: Finding): boolean => certainty === 'proven' && !isSymptom;
+const isProvenCause = ({ certainty, isSymptom }: OutageFinding): boolean =>
+  certainty === 'proven' && !isSymptom;
 
 /**
  * Finds why a server stayed unavailable, best cause first. Each run of its process, from one start to the
  * next, is diagnosed from the logs up to its end, so that a later repair does not hide the fault. If the
  * server is still unavailable, the causes of its last run come first.
  */
-async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
-  const causesIn = async (run: ServerOutage): Promise<Diagnosed<Finding>[]> =>
+async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<OutageFinding>[]> {
+  const causesIn = async (run: ServerOutage): Promise<Diagnosed<OutageFinding>[]> =>
     (await askRules(cluster, (rule) => rule.whyNotJoined?.(run, cluster), bugScopeOf(run, run, cluster))).map(
       (finding) => withRepair(finding, run, outage, cluster),
     );
-  const earlier: Diagnosed<Finding>[] = [];
+  const earlier: Diagnosed<OutageFinding>[] = [];
   for (const run of earlierRuns(outage)) {
     const [best, ...others] = await causesIn(run);
     if (best && !best.isSymptom) earlier.push(best, ...others.filter(isProvenCause));
@@ -80,7 +88,7 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
   const lastRunCauses = start && (await causesIn({ ...outage, from: start.from }));
   // Diagnosing the whole outage also finds the faults of earlier runs. They are outdated if the last run
   // alone does not show them.
-  const isOutdated = (finding: Diagnosed<Finding>): boolean =>
+  const isOutdated = (finding: Diagnosed<OutageFinding>): boolean =>
     lastRunCauses !== undefined && hasSameRule(earlier, finding) && !hasSameRule(lastRunCauses, finding);
   const latest = (await causesIn(outage)).filter((finding) => !isOutdated(finding));
   const byId = new Map(latest.map((finding) => [finding.id, finding]));
@@ -92,12 +100,12 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
   }
   // The cause of an earlier run ranks above a symptom of the last run, unless the last run failed to start.
   const earlierRunUrgency = failsToStartNow(outage) ? 3 : Number(hasLongLastRun(outage));
-  const urgency = (finding: Diagnosed<Finding>): number => {
+  const urgency = (finding: Diagnosed<OutageFinding>): number => {
     if (finding.isSymptom) return 2;
     return hasSameRule(latest, finding) ? 0 : earlierRunUrgency;
   };
   // A fault that lasted until a restart ranks above whatever delayed the server afterwards.
-  const lateCausePenalty = (finding: Diagnosed<Finding>): number =>
+  const lateCausePenalty = (finding: Diagnosed<OutageFinding>): number =>
     Number(!outage.isOpen && !hasSameRule(earlier, finding));
   return [...byId.values()].sort(
     (a, b) => urgency(a) - urgency(b) || rank(a) - rank(b) || lateCausePenalty(a) - lateCausePenalty(b),
@@ -108,7 +116,10 @@ async function findJoinFailures(outage: ServerOutage, cluster: Cluster): Promise
  * Finds why a server could not open its election port, if it exited for that reason. It may join in the meantime,
  * over the connections that it opens itself.
  */
-async function findListenerFailures(outage: ServerOutage, cluster: Cluster): Promise<Diagnosed<Finding>[]> {
+async function findListenerFailures(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<Diagnosed<OutageFinding>[]> {
   if (outage.nextRole.role !== 'down' || !isInOwnLog(outage)) return [];
   const onset = onsetOf(outage);
   if (!failuresIn(outage.server, onset).some(({ kind }) => kind === 'election-listener-failed')) return [];
@@ -131,7 +142,7 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
   // The fallback rules always answer, so the list is never empty.
   const [cause, ...others] = [...(await findListenerFailures(outage, cluster)), ...findings].map((finding) =>
     withRepair(finding, outage, outage, cluster),
-  ) as [Diagnosed<Finding>, ...Diagnosed<Finding>[]];
+  ) as [Diagnosed<OutageFinding>, ...Diagnosed<OutageFinding>[]];
   const joinFailures = failedToJoin(outage) ? await findJoinFailures(outage, cluster) : [];
   const [joinFailure, ...otherJoinFailures] = joinFailures.filter(
     // Without the server's own log, a mere symptom is not reported.
@@ -195,7 +206,7 @@ export async function diagnoseTogether(
 /** States a finding beside the cause of an outage. */
 const withAddition = (
   { cause, ...outage }: DiagnosedOutage,
-  addition: Diagnosed<Finding>,
+  addition: Diagnosed<OutageFinding>,
 ): DiagnosedOutage => ({
   ...outage,
   cause: {
@@ -214,7 +225,7 @@ const withAddition = (
 export const diagnoseRestarts = (
   stops: readonly DiagnosedOutage[],
   cluster: Cluster,
-): Promise<Diagnosed<Finding>[]> => askRules(cluster, (rule) => rule.whyRestarted?.(stops, cluster));
+): Promise<Diagnosed<OutageFinding>[]> => askRules(cluster, (rule) => rule.whyRestarted?.(stops, cluster));
 
 /** Finds out why a session was disrupted. */
 export async function diagnoseDisruption(

@@ -7,7 +7,7 @@ import { overlapMs } from '../log/instant.ts';
 import { SAME_EVENT_MS } from '../log/tolerances.ts';
 import { diagnoseDisruption } from './diagnose.ts';
 import { hedged, withAssumption } from './hedge.ts';
-import type { Diagnosed, Finding, SessionFinding } from './rule.ts';
+import type { Diagnosed, OutageFinding, SessionFinding } from './rule.ts';
 import { clientsSilent, describeSilence } from './rules/clients/clientsSilent.ts';
 import { describeFreeze, frozen } from './rules/pauses/frozen.ts';
 import { describeGcPause, gcPause } from './rules/pauses/gcPause.ts';
@@ -17,7 +17,7 @@ import { isClientPause, isOnlySymptom } from './traits.ts';
 const MIN_AGREEING_SHARE = 2 / 3;
 
 export interface BurstDiagnosis {
-  readonly cause: Diagnosed<Finding>;
+  readonly cause: Diagnosed<OutageFinding>;
   /** How many sessions were diagnosed, and how many of them have that cause. Absent if they agree on none. */
   readonly sample?: { readonly size: number; readonly agreeing: number };
 }
@@ -67,7 +67,7 @@ function isSameEvent(a: Diagnosed<SessionFinding>, b: Diagnosed<SessionFinding>)
 async function asCauseOfBurst(
   cause: Diagnosed<SessionFinding>,
   cluster: Cluster,
-): Promise<Diagnosed<Finding>> {
+): Promise<Diagnosed<OutageFinding>> {
   const { pause, evidence } = cause;
   if (!pause) return { ...cause, verbPhrase: cause.text };
   const isGc = pause.cause === 'gc';

@@ -19,7 +19,7 @@ import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { instant } from '../log/instant.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { type Failure, statesFailure } from '../zookeeper/exceptions/failure.ts';
-import type { Finding, ProblemFinding, Rule, RuleTraits } from './rule.ts';
+import type { OutageFinding, ProblemFinding, Rule, RuleTraits } from './rule.ts';
 
 /** An error that a rule recognised. */
 export interface MatchedError {
@@ -34,8 +34,8 @@ export interface MatchedError {
 }
 
 /** The parts of a finding that a rule supplies for its error. `certainty` defaults to `proven`. */
-export type ErrorTexts = Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'fix'> &
-  Partial<Pick<Finding, 'certainty' | 'guess' | 'hedgedTexts' | 'evidence' | 'prevention'>>;
+export type ErrorTexts = Pick<OutageFinding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'fix'> &
+  Partial<Pick<OutageFinding, 'certainty' | 'guess' | 'hedgedTexts' | 'evidence' | 'prevention'>>;
 
 /** The definition of a rule for a cause that a single fatal error states. */
 interface ErrorRule extends Pick<Rule, 'id' | 'kind' | 'doc'>, RuleTraits {
@@ -74,7 +74,7 @@ export function errorRule({
       readonly line?: RawLine;
       readonly count?: number;
     },
-  ): Promise<Finding | undefined> {
+  ): Promise<OutageFinding | undefined> {
     const { server } = outage;
     const { reason, error, line, count = 1 } = match;
     const name = serverName(server);

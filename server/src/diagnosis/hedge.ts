@@ -4,13 +4,13 @@ import type { Cluster } from '../facts/cluster.ts';
 import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
-import type { Diagnosed, Finding, Guess, ProblemFinding, SessionFinding } from './rule.ts';
+import type { Diagnosed, OutageFinding, Guess, ProblemFinding, SessionFinding } from './rule.ts';
 
 /**
  * Limits what a finding claims to what its evidence supports. A guess says what was observed. Any other unproven
  * finding gains "probably" or "possibly" in its texts, apart from its `hedgedTexts`.
  */
-export function hedged<Result extends Finding | ProblemFinding | SessionFinding>(
+export function hedged<Result extends OutageFinding | ProblemFinding | SessionFinding>(
   claim: Diagnosed<Result>,
 ): Diagnosed<Result> {
   if (claim.guess && claim.certainty === 'possible') return asObserved(claim, claim.guess);
@@ -21,7 +21,9 @@ export function hedged<Result extends Finding | ProblemFinding | SessionFinding>
   const adverb = certainty === 'likely' ? t('probably') : t('possibly');
   const hedgedClause = (clause: string): string => t('{0} ({1})', clause, adverb);
   const hedgedSentence = (sentence: string): string => sentence.replace(/^.*[^.。]/s, hedgedClause);
-  const texts: { -readonly [Key in keyof (Finding & ProblemFinding)]?: (Finding & ProblemFinding)[Key] } = {};
+  const texts: {
+    -readonly [Key in keyof (OutageFinding & ProblemFinding)]?: (OutageFinding & ProblemFinding)[Key];
+  } = {};
   if (!hedgedTexts.includes('label')) texts.label = hedgedClause(label);
   if (plainLabel) texts.plainLabel = hedgedClause(plainLabel);
   if ('sentences' in finding) {
@@ -39,7 +41,7 @@ export function hedged<Result extends Finding | ProblemFinding | SessionFinding>
 }
 
 /** Replaces a cause by what was observed, and its repair by checks. */
-function asObserved<Result extends Finding | ProblemFinding | SessionFinding>(
+function asObserved<Result extends OutageFinding | ProblemFinding | SessionFinding>(
   finding: Result,
   { suspects, checks = finding.fix, ...texts }: Guess,
 ): Result {
@@ -53,7 +55,7 @@ function asObserved<Result extends Finding | ProblemFinding | SessionFinding>(
 }
 
 /** Lowers a finding to `possible` if it rests on an assumption about whose a file is, and states that assumption. */
-export function withAssumption<Result extends Finding | ProblemFinding | SessionFinding>(
+export function withAssumption<Result extends OutageFinding | ProblemFinding | SessionFinding>(
   finding: Result,
   { ensemble }: Cluster,
   outage?: ServerOutage,

@@ -1,9 +1,9 @@
 import { t } from '#translate';
 import type { ServerPause } from '../facts/cluster.ts';
 import { formatDuration } from '../protocol/spans.ts';
-import type { Finding } from './rule.ts';
+import type { OutageFinding } from './rule.ts';
 
-type Paused = Pick<Finding, 'pause' | 'longerPause'>;
+type Paused = Pick<OutageFinding, 'pause' | 'longerPause'>;
 
 /** Whether a pause may have been longer than the logs show. */
 export const isLowerBound = (pause: ServerPause): boolean =>
@@ -34,7 +34,7 @@ export function upperBoundOfPauses(findings: readonly Paused[]): string {
   return longest.location ? duration : t('about {0}', duration);
 }
 
-const longestOf = (findings: readonly Paused[]): Finding['pause'] =>
+const longestOf = (findings: readonly Paused[]): OutageFinding['pause'] =>
   findings
     .flatMap(({ pause, longerPause }) => longerPause ?? pause ?? [])
     .sort((a, b) => b.to - b.from - (a.to - a.from))[0];

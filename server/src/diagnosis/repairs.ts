@@ -9,18 +9,18 @@ import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { gotFurther, hasLongLastRun, pendingStart } from '../facts/state/outages/runs.ts';
 import { leaderDuring, leadershipOverlaps } from '../facts/state/roles/leaders.ts';
 import { nextPeriod, periodsBegunIn } from '../facts/state/roles/periods.ts';
-import type { Diagnosed, Finding, Repair } from './rule.ts';
+import type { Diagnosed, OutageFinding, Repair } from './rule.ts';
 import { traitsOf } from './traits.ts';
 
 /**
  * Marks a finding as repaired if the logs show that. `run` is the part of the outage in which it was found.
  */
 export function withRepair(
-  finding: Diagnosed<Finding>,
+  finding: Diagnosed<OutageFinding>,
   run: ServerOutage,
   outage: ServerOutage,
   cluster: Cluster,
-): Diagnosed<Finding> {
+): Diagnosed<OutageFinding> {
   if (finding.repair || finding.isSymptom) return finding;
   // A later start may fail before it reaches the earlier fault, so it does not prove a repair.
   if (run.isEarlierRun && failsToStartNow(outage))
@@ -51,7 +51,7 @@ export function withRepair(
  * because the server may no longer need the peer that it failed with. Even so, the fault may be latent.
  */
 function repairByJoining(
-  finding: Diagnosed<Finding>,
+  finding: Diagnosed<OutageFinding>,
   outage: ServerOutage,
   cluster: Cluster,
 ): Repair | undefined {
@@ -95,7 +95,7 @@ function onlyLeaderDuring(outage: ServerOutage, cluster: Cluster): Server | unde
  * last run got past that fault.
  */
 function repairBeforeLastRun(
-  finding: Diagnosed<Finding>,
+  finding: Diagnosed<OutageFinding>,
   run: ServerOutage,
   outage: ServerOutage,
   cluster: Cluster,

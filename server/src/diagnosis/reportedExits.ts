@@ -15,13 +15,13 @@ import { shift } from '../log/instant.ts';
 import { listsBy } from '../log/listsBy.ts';
 import { certaintyIf } from './certainty.ts';
 import { serverSentence } from './errorRule.ts';
-import type { Finding, Guess, ProblemFinding, Rule } from './rule.ts';
+import type { OutageFinding, Guess, ProblemFinding, Rule } from './rule.ts';
 
 /** The parts of a finding that a rule supplies for a reported process exit. */
 export type EndTexts = Pick<
-  Finding,
+  OutageFinding,
   'label' | 'verbPhrase' | 'verbPhraseForAll' | 'detail' | 'fix' | 'repair' | 'prevention'
-> & { readonly evidence?: Finding['evidence'] };
+> & { readonly evidence?: OutageFinding['evidence'] };
 
 type Describe = (report: EndReport, name: string, cluster: Cluster) => Promise<EndTexts> | EndTexts;
 
@@ -152,7 +152,7 @@ export function isOnlyInDocker({ container, server, at }: EndReport, cluster: Cl
 }
 
 /** Builds the guess for a report about a Java process that may be another than ZooKeeper. */
-function guessAbout(reported: string): Guess & Pick<Finding, 'verbPhrase'> {
+function guessAbout(reported: string): Guess & Pick<OutageFinding, 'verbPhrase'> {
   const verbPhrase = t('stopped logging, and a Java process on its host {0}', reported);
   return {
     label: t('Java process ended'),
@@ -164,13 +164,13 @@ function guessAbout(reported: string): Guess & Pick<Finding, 'verbPhrase'> {
 }
 
 /** Says how often Kubernetes or Docker restarted a container, if that was more than once. */
-export function restartCountDetail({ pod, container }: EndReport): Pick<Finding, 'detail'> {
+export function restartCountDetail({ pod, container }: EndReport): Pick<OutageFinding, 'detail'> {
   const restarts = (pod ?? container)?.restarts ?? 0;
   return restarts > 1 ? { detail: t('The container has been restarted {0} times.', restarts) } : {};
 }
 
 /** States the exit code that Compose or Docker reported, and the number of restarts. */
-export const containerDetail = (report: EndReport): Pick<Finding, 'detail'> =>
+export const containerDetail = (report: EndReport): Pick<OutageFinding, 'detail'> =>
   report.container
     ? {
         detail: sentences(

@@ -61,13 +61,13 @@ export interface Rule extends RuleTraits {
     readonly fix: string;
   };
   /** Why did the server stop being available? */
-  whyDown?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
+  whyDown?(outage: ServerOutage, cluster: Cluster): RuleResult<OutageFinding>;
   /** Why did it not join, or not come back? */
-  whyNotJoined?(outage: ServerOutage, cluster: Cluster): RuleResult<Finding>;
+  whyNotJoined?(outage: ServerOutage, cluster: Cluster): RuleResult<OutageFinding>;
   /** Which cause do simultaneous outages share? Called once each has its own cause. */
   sharedCause?(outages: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<SharedFinding>;
   /** Which fault explains a series of restarts that would otherwise look planned? */
-  whyRestarted?(stops: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<Finding>;
+  whyRestarted?(stops: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<OutageFinding>;
   /** Why was one session disrupted? */
   whyDisrupted?(disruption: Disruption, cluster: Cluster): RuleResult<SessionFinding>;
   /** What is wrong although no server lost its role? */
@@ -112,7 +112,9 @@ interface BaseFinding {
  * The form of a finding whose cause nothing supports. Its texts state only what was observed, and its steps
  * only check. The fields that it lacks are those of the finding, which must then keep to the same limits.
  */
-export interface Guess extends Partial<Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'text'>> {
+export interface Guess extends Partial<
+  Pick<OutageFinding, 'label' | 'verbPhrase' | 'verbPhraseForAll' | 'text'>
+> {
   /** The causes that fit, as a list of nouns: `a firewall, or a host that is down`. They follow the details. */
   readonly suspects?: string;
   /** The steps that tell the suspects apart. They replace `fix`. */
@@ -130,11 +132,11 @@ export interface Repair {
 }
 
 /** The cause of one outage. */
-export interface Finding extends BaseFinding {
+export interface OutageFinding extends BaseFinding {
   /** What the server did, as the words that follow its name: `ran out of disk space`. */
   readonly verbPhrase: string;
   /** The verb phrase for several servers, given all their findings. Defaults to `verbPhrase`. */
-  readonly verbPhraseForAll?: (findings: readonly Finding[]) => string;
+  readonly verbPhraseForAll?: (findings: readonly OutageFinding[]) => string;
   /** The cause without a subject: `fsync took 12 s`. Defaults to `verbPhrase`. */
   readonly text?: string;
   /** An extra sentence, shown after the one that states the cause. */
@@ -173,7 +175,7 @@ export interface Finding extends BaseFinding {
 }
 
 /** The cause of a session's disruption. Its `fix` has no steps if nothing is wrong. */
-export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
+export interface SessionFinding extends Omit<OutageFinding, 'verbPhrase'> {
   /** One clause: `the client paused 56 s for GC`. */
   readonly text: string;
   /** A sentence on what may be wrong with the server. It is left out where that server's own lines say more. */
@@ -191,13 +193,13 @@ export interface SessionFinding extends Omit<Finding, 'verbPhrase'> {
 }
 
 /** A cause that several outages share. */
-export interface SharedFinding extends Finding {
+export interface SharedFinding extends OutageFinding {
   /** The outage that the cause explains directly. */
   readonly outage: DiagnosedOutage;
   /** The outages that are only side effects of that one. */
   readonly effects?: readonly DiagnosedOutage[];
   /** The outages whose servers had the same fault, each with its own finding. */
-  readonly joined?: ReadonlyMap<DiagnosedOutage, Finding>;
+  readonly joined?: ReadonlyMap<DiagnosedOutage, OutageFinding>;
   /** True if the outage keeps its cause, and gains the `text`, evidence and advice of this finding. */
   readonly isAdditional?: true;
 }
@@ -233,15 +235,15 @@ export type Diagnosed<Result> = Result & Pick<Rule, 'id' | 'kind'>;
 /** An outage with its causes. `from` is when the fault began. */
 export interface DiagnosedOutage extends ServerOutage {
   /** Why the outage began, or why the server never joined. */
-  readonly cause: Diagnosed<Finding>;
+  readonly cause: Diagnosed<OutageFinding>;
   /** Why the server did not rejoin, if that has a different cause. */
-  readonly joinFailure?: Diagnosed<Finding>;
+  readonly joinFailure?: Diagnosed<OutageFinding>;
   /** Replaces `joinFailure` if that only delayed the end of a long stop. */
   readonly lateFailure?: Diagnosed<ProblemFinding>;
   /** True if the server keeps failing to rejoin, and `joinFailure` is only a symptom. */
   readonly isStuck?: true;
   /** Other proven causes. */
-  readonly alsoSeen: readonly Diagnosed<Finding>[];
+  readonly alsoSeen: readonly Diagnosed<OutageFinding>[];
   /** True if the fault was with this server, and not with its leader or the others. */
   readonly isOwnFault: boolean;
 }

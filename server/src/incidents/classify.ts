@@ -1,4 +1,4 @@
-import { type Diagnosed, type DiagnosedOutage, type Finding, firstAtFault } from '../diagnosis/rule.ts';
+import { type Diagnosed, type DiagnosedOutage, type OutageFinding, firstAtFault } from '../diagnosis/rule.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import type { Rollout } from '../facts/kubernetes/rollouts.ts';
 import { lacksQuorumWithout } from '../facts/quorum.ts';
@@ -58,7 +58,7 @@ export interface GroupedIncident extends Interval {
   /** The steps of that series. */
   readonly restarts?: readonly GroupedIncident[];
   /** The faults that explain the series, best first. Without them, it is planned work. */
-  readonly faults?: readonly Diagnosed<Finding>[];
+  readonly faults?: readonly Diagnosed<OutageFinding>[];
   /** The session that caused most of the write load just before. */
   readonly busiestWriter?: Writer;
 }

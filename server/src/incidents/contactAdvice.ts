@@ -4,7 +4,7 @@ import { checkThrottling, pingServers } from '../advice/inspect.ts';
 import { restartToReconnect } from '../advice/reconnect.ts';
 import { checkKeepingUp, checkServing } from '../advice/restart.ts';
 import { type Advice, flatSteps, type Steps } from '../advice/step.ts';
-import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
+import type { Diagnosed, DiagnosedOutage, OutageFinding } from '../diagnosis/rule.ts';
 import {
   categoryOf,
   isLossOfContact,
@@ -21,7 +21,7 @@ import type { DiagnosedIncident } from './classify.ts';
 import { mainCauseOf } from './mainCause.ts';
 import { distinctServers } from './outageTexts.ts';
 
-const isLinkFault = (cause: Diagnosed<Finding>): boolean => categoryOf(cause) === 'network';
+const isLinkFault = (cause: Diagnosed<OutageFinding>): boolean => categoryOf(cause) === 'network';
 
 const isStillOut = ({ isOpen, isEndUnknown }: DiagnosedOutage): boolean => isOpen === true && !isEndUnknown;
 
@@ -32,7 +32,7 @@ const mayBeStillOut = (outage: DiagnosedOutage, { span }: Cluster): boolean =>
 /** Makes the advice for a cause cover every server of its incident, and test the present state first. */
 export function forWholeIncident(
   advice: Advice,
-  finding: Diagnosed<Finding>,
+  finding: Diagnosed<OutageFinding>,
   incident: DiagnosedIncident,
   cluster: Cluster,
 ): Advice {
@@ -94,7 +94,7 @@ const checkWhatIsShared = (servers: readonly Server[]): string =>
 
 /** Builds a ping of the servers that fell silent and are still out, from a server that lost them. */
 function pingStillOut(
-  finding: Diagnosed<Finding>,
+  finding: Diagnosed<OutageFinding>,
   outage: DiagnosedOutage,
   { outages }: DiagnosedIncident,
   cluster: Cluster,

@@ -1,4 +1,4 @@
-import type { Diagnosed, DiagnosedOutage, Finding, Repair } from '../diagnosis/rule.ts';
+import type { Diagnosed, DiagnosedOutage, OutageFinding, Repair } from '../diagnosis/rule.ts';
 import { isNetworkFault, isRetried, isSlowFsync, mayDamageData } from '../diagnosis/traits.ts';
 import type { Server } from '../facts/cluster.ts';
 import { isStopOrKill } from '../protocol/causeTraits.ts';
@@ -6,10 +6,10 @@ import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
 
 /** The cause of an incident that the operator must act on, with the other proven causes. */
 export interface MainCause {
-  readonly cause: Diagnosed<Finding>;
+  readonly cause: Diagnosed<OutageFinding>;
   /** The outage that `cause` explains. */
   readonly outage: DiagnosedOutage;
-  readonly alsoSeen: readonly Diagnosed<Finding>[];
+  readonly alsoSeen: readonly Diagnosed<OutageFinding>[];
   /** The outages of other servers that could not rejoin because of a different fault. */
   readonly otherFaults: readonly DiagnosedOutage[];
 }
@@ -52,7 +52,7 @@ export function mainCauseOf({
     ...outages.flatMap(({ cause, isOwnFault }) => (isOwnFault ? cause : [])),
     ...otherFaults.map((other) => other.joinFailure),
   ].filter(
-    (cause, index, causes): cause is Diagnosed<Finding> =>
+    (cause, index, causes): cause is Diagnosed<OutageFinding> =>
       cause !== undefined &&
       !cause.isSymptom &&
       cause.id !== main.cause.id &&
@@ -71,9 +71,9 @@ const MAX_RETRY_MS = 30_000;
 
 /** Whether failed attempts to rejoin soon healed by themselves, and so say less than the cause of the dropout. */
 const isBriefRetry = (
-  failure: Diagnosed<Finding>,
+  failure: Diagnosed<OutageFinding>,
   { from, to, isOpen }: DiagnosedOutage,
-  { plannedRestart, isSymptom, pause }: Finding,
+  { plannedRestart, isSymptom, pause }: OutageFinding,
 ): boolean =>
   !isOpen &&
   plannedRestart === undefined &&
@@ -84,14 +84,14 @@ const isBriefRetry = (
  * Whether a server is proven to be unavailable for a separate fault. A fault between two servers does not
  * count, although each logs it differently.
  */
-const hasOwnFault = ({ server, joinFailure }: DiagnosedOutage, main: Diagnosed<Finding>): boolean =>
+const hasOwnFault = ({ server, joinFailure }: DiagnosedOutage, main: Diagnosed<OutageFinding>): boolean =>
   joinFailure?.certainty === 'proven' &&
   joinFailure.id !== main.id &&
   joinFailure.servers.every(({ node }) => node === server.node) &&
   !main.servers.some(({ node }) => node === server.node);
 
 /** Returns a finding together with the findings of the same rule in the incident's other outages. */
-const withSameCause = (finding: Diagnosed<Finding>, { outages }: GroupedIncident): Finding[] => [
+const withSameCause = (finding: Diagnosed<OutageFinding>, { outages }: GroupedIncident): OutageFinding[] => [
   finding,
   ...outages.flatMap(({ cause, joinFailure }) =>
     [cause, joinFailure].flatMap((other) => (other?.id === finding.id ? other : [])),
@@ -101,7 +101,7 @@ const withSameCause = (finding: Diagnosed<Finding>, { outages }: GroupedIncident
 /**
  * Returns the servers that advice for a cause should name: all in the incident that still have that cause.
  */
-export function serversWithCause(finding: Diagnosed<Finding>, incident: DiagnosedIncident): Server[] {
+export function serversWithCause(finding: Diagnosed<OutageFinding>, incident: DiagnosedIncident): Server[] {
   const findings = withSameCause(finding, incident);
   const remaining = findings.filter(({ repair }) => !repair);
   const all = (remaining.length > 0 ? remaining : findings).flatMap(({ servers }) => servers);
@@ -110,7 +110,7 @@ export function serversWithCause(finding: Diagnosed<Finding>, incident: Diagnose
 }
 
 /** Returns the last repair of a cause, if it was repaired on every server of the incident that had it. */
-export function repairOf(finding: Diagnosed<Finding>, incident: GroupedIncident): Repair | undefined {
+export function repairOf(finding: Diagnosed<OutageFinding>, incident: GroupedIncident): Repair | undefined {
   const repairs = withSameCause(finding, incident).map(({ repair }) => repair);
   return repairs.every((repair) => repair !== undefined) ? repairs.sort((a, b) => b.at - a.at)[0] : undefined;
 }

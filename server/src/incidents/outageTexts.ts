@@ -1,7 +1,7 @@
 // What each server did in an incident.
 import { t } from '#translate';
 import { sentences } from '../advice/step.ts';
-import type { Diagnosed, DiagnosedOutage, Finding } from '../diagnosis/rule.ts';
+import type { Diagnosed, DiagnosedOutage, OutageFinding } from '../diagnosis/rule.ts';
 import { isSlowFsync } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
@@ -16,8 +16,10 @@ export function verbPhraseOf({ cause }: DiagnosedOutage, similar: readonly Diagn
   return (similar.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase).replace(/\.$/, '');
 }
 
-const pluralPhraseOf = ({ verbPhrase, verbPhraseForAll }: Finding, findings: readonly Finding[]): string =>
-  verbPhraseForAll?.(findings) ?? verbPhrase.replace(/^was /, 'were ');
+const pluralPhraseOf = (
+  { verbPhrase, verbPhraseForAll }: OutageFinding,
+  findings: readonly OutageFinding[],
+): string => verbPhraseForAll?.(findings) ?? verbPhrase.replace(/^was /, 'were ');
 
 /** States the cause of an outage as a sentence. */
 export const causeSentence = (subjectText: string, outage: DiagnosedOutage): string =>
@@ -112,7 +114,7 @@ export function stillOutText({ stillOut, from }: DiagnosedIncident): string | un
 /** Returns the servers that could not rejoin for the same cause, with the verb phrase for them. */
 export function stuckForSameReason(
   { outages }: DiagnosedIncident,
-  cause: Diagnosed<Finding>,
+  cause: Diagnosed<OutageFinding>,
   server: Server,
 ): { readonly servers: Server[]; readonly verbPhrase: string } {
   const others = outages.filter(

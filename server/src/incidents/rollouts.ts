@@ -2,7 +2,7 @@
 import { t } from '#translate';
 import { reviewRollout, undoRolloutFirst } from '../advice/rollouts.ts';
 import type { Advice } from '../advice/step.ts';
-import type { Diagnosed, Finding } from '../diagnosis/rule.ts';
+import type { Diagnosed, OutageFinding } from '../diagnosis/rule.ts';
 import { isProbeKill } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { REPORT_SLACK_MS } from '../facts/ends/endReport.ts';
@@ -69,7 +69,11 @@ export function laterFailureText({ laterFailure }: DiagnosedIncident): string | 
 }
 
 /** Returns the advice for a cause of an incident. For the main cause, that begins with the rollout behind it. */
-export function adviceFor(cause: Diagnosed<Finding>, incident: DiagnosedIncident, cluster: Cluster): Advice {
+export function adviceFor(
+  cause: Diagnosed<OutageFinding>,
+  incident: DiagnosedIncident,
+  cluster: Cluster,
+): Advice {
   if (rolloutsOf(cluster).length === 0) return cause.fix;
   const main = mainCauseOf(incident);
   if (cause !== main.cause) return cause.fix;

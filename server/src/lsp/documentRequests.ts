@@ -142,8 +142,8 @@ export async function lenses(
   { textDocument: { uri } }: CodeLensParams,
   signal: AbortSignal,
 ): Promise<CodeLens[]> {
-  await editor.workspace.configured;
-  if (!editor.workspace.settings.lenses) return [];
+  await editor.workspace.setup.configured;
+  if (!editor.workspace.setup.settings.lenses) return [];
   const document = await documentInLog(editor, uri);
   return document ? codeLens(uri, document.source, document.dialect, signal) : [];
 }

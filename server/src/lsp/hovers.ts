@@ -14,7 +14,7 @@ import { queryOtherLogs } from '../features/hover/queryOtherLogs.ts';
 import { cached } from '../log/cached.ts';
 import { tokenAt } from '../log/lineSource.ts';
 import { copyFilterLink, copyLink, correlateLink, referencesLink } from '../output/markdownText.ts';
-import { plainText, tablesAsLists } from '../output/plainText.ts';
+import { markdownAsText, tablesAsLists } from '../output/plainText.ts';
 import { parseSliceUri } from '../protocol/documentUris.ts';
 import type { ListedFinding } from '../protocol/incidents.ts';
 import { pathAt } from '../search/znodePaths.ts';
@@ -65,7 +65,7 @@ export async function hoverAt(request: Context, { textDocument, position }: Hove
   const place = [uri, position.line, located?.token.start, located?.token.end, path?.start];
   const answer = await answersByEditor(editor).within(
     requestedAt + (isSearch ? SEARCH_WAIT_MS : WORKSPACE_WAIT_MS) - performance.now(),
-    [...place, editor.documents.all.get(uri)?.version, document.log, editor.workspace.settings],
+    [...place, editor.documents.all.get(uri)?.version, document.log, editor.workspace.setup.settings],
     async () => ({ response: await explainOrDelegate(request, target) }),
   );
   return answer ? answer.response : inSupportedFormat(editor, await explainLineAlone(editor, target));
@@ -92,7 +92,7 @@ async function explainLineAlone(
   editor: Editor,
   { document, located, position }: Target,
 ): Promise<Hover | null> {
-  const clock = await lastKnownClock(document.log, editor.workspace.settings);
+  const clock = await lastKnownClock(document.log, editor.workspace.setup.settings);
   const context = clock && { ...document, ...displayOptions(editor, document), clock, zones: [] };
   const result = context && hover(context, position, located);
   if (!result || !MarkupContent.is(result.contents)) return null;
@@ -118,7 +118,7 @@ function inSupportedFormat(editor: Editor, result: Hover | null): Hover | null {
   if (!result || !MarkupContent.is(result.contents)) return result;
   const { value } = result.contents;
   if (!editor.supportsMarkdown)
-    return { ...result, contents: { kind: 'plaintext', value: plainText(value) } };
+    return { ...result, contents: { kind: 'plaintext', value: markdownAsText(value) } };
   return editor.supportsTables
     ? result
     : { ...result, contents: { kind: 'markdown', value: tablesAsLists(value) } };

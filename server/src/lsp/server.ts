@@ -38,8 +38,8 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
   const delegate = delegateFor?.(editor);
   const followUp = new FollowUp(connection, background);
   const context = { connection, editor, background, delegate, followUp };
-  editor.workspace.traffic = new DeferredTraffic(trafficReader(connection, background, followUp));
-  if (delegate) editor.workspace.fileLimit = delegate.fileLimit;
+  editor.workspace.update({ traffic: new DeferredTraffic(trafficReader(connection, background, followUp)) });
+  if (delegate) editor.workspace.update({ fileLimit: delegate.fileLimit });
   editor.onReady = () =>
     void editor.workspace.logsFirst().catch((error: unknown) => {
       if (error instanceof TooManyFiles) delegate?.start();

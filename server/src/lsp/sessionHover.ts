@@ -44,7 +44,7 @@ export async function sessionHover(
   const { documentWithClock, ...info } =
     (await answers.within(
       requestedAt + (followUp.hasReadLogs ? MAX_WAIT_WHEN_READ_MS : SESSION_WAIT_MS) - performance.now(),
-      [id, uri, document.log, editor.workspace.settings],
+      [id, uri, document.log, editor.workspace.setup.settings],
       (offer) => lookUp(id, document, line, editor, offer),
     )) ?? NO_INFO;
   const { dialect } = documentWithClock ?? document;

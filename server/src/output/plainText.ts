@@ -1,5 +1,5 @@
 /** Converts the Markdown of our hovers to plain text, for editors without Markdown support. */
-export function plainText(markdown: string): string {
+export function markdownAsText(markdown: string): string {
   return markdown
     .split('\n')
     .filter((line) => !DECORATION_LINE.test(line))

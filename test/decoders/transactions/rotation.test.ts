@@ -20,7 +20,7 @@ describe('the files of a transaction log', () => {
         transactionLog(`2023-10-24T02:${minute}:00.000Z 0x2001776d0d90000 0x1 0x${zxid} setData /app`, 1000),
       );
     const workspace = new Workspace({ unsaved: () => undefined });
-    workspace.folders = [folder.uri()];
+    workspace.update({ folders: [folder.uri()] });
     const { logs } = await correlate(await workspace.snapshot(), { time: '2023-10-24T02:32:30Z' });
     const answers = logs
       .filter(({ format }) => format === 'transaction-log')

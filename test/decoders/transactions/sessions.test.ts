@@ -29,7 +29,7 @@ function servers(transactions: readonly (readonly string[])[]): LogFolder {
 
 async function historyOf(transactions: readonly (readonly string[])[]): Promise<string[]> {
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [servers(transactions).uri()];
+  workspace.update({ folders: [servers(transactions).uri()] });
   const catalogue = await (await workspace.snapshot()).sessions.all({ readAll: true });
   const answer = explainSessionId(ID, { catalogue, nameOf: (uri) => workspace.shownPath(uri) });
   return (answer?.logs?.life ?? []).map(

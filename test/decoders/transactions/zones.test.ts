@@ -15,7 +15,7 @@ async function zoneOf(messages: readonly (readonly [time: string, message: strin
   folder.write('zk-1/zookeeper.log', lines.map(([time, message]) => zookeeperLine(time, message)).join(''));
   folder.write('zk-1/version-2/log.100000001', transactionLog(`${CREATE_SESSION}\n${EXPIRY}`, 100));
   const workspace = new Workspace({ unsaved: () => undefined });
-  workspace.folders = [folder.uri()];
+  workspace.update({ folders: [folder.uri()] });
   const datedLogs = await (await workspace.snapshot()).datedLogs();
   const zone = datedLogs.find(({ log }) => log.dialect.timeBase === 'local')?.clock.zone;
   return zone?.assumed ? 'assumed' : `${zone?.name} ${zone?.reason}`;

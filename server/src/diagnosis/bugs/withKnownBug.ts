@@ -3,7 +3,7 @@ import { sentences } from '../../advice/step.ts';
 import { compareVersions, parseVersion } from '../../zookeeper/version.ts';
 import { type Evidence, lineLocationOf } from '../../facts/evidence.ts';
 import { isVersion } from '../../facts/setup/banners.ts';
-import type { Diagnosed, Finding, ProblemFinding, SessionFinding } from '../rule.ts';
+import type { Diagnosed, OutageFinding, ProblemFinding, SessionFinding } from '../rule.ts';
 import type { SearchScope } from './bug.ts';
 import { knownBugs } from './index.ts';
 import { type BugMatch, matchBug } from './matchBug.ts';
@@ -12,7 +12,7 @@ import { type BugMatch, matchBug } from './matchBug.ts';
  * Adds the known bug that explains a finding, if any, with its description, evidence, workaround and upgrade
  * advice.
  */
-export async function withKnownBug<Result extends Finding | ProblemFinding | SessionFinding>(
+export async function withKnownBug<Result extends OutageFinding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
   scope: SearchScope,
 ): Promise<Diagnosed<Result>> {
@@ -27,7 +27,7 @@ export async function withKnownBug<Result extends Finding | ProblemFinding | Ses
   return finding;
 }
 
-function addBugTo<Result extends Finding | ProblemFinding | SessionFinding>(
+function addBugTo<Result extends OutageFinding | ProblemFinding | SessionFinding>(
   finding: Diagnosed<Result>,
   match: BugMatch,
 ): Diagnosed<Result> {
@@ -36,7 +36,7 @@ function addBugTo<Result extends Finding | ProblemFinding | SessionFinding>(
   const text = sentences(...about);
   const line = evidenceOf(match);
   const { fix, prevention } = finding;
-  const added: Partial<Finding> = {
+  const added: Partial<OutageFinding> = {
     knownBug: { id, fixedIn: [...fixedIn], words: text, at: lineLocationOf(line) },
     ...('sentences' in finding
       ? { sentences: [...finding.sentences, ...about] }

@@ -29,7 +29,7 @@ export function regularIntervalMs(times: readonly number[]): number | undefined 
  * A part of a repeating period, such as 02:00 to 02:10 of each day, in ms from the period's start. `to` is
  * less than `from` if it spans the period's end.
  */
-export interface Phase {
+export interface RhythmPhase {
   readonly from: number;
   readonly to: number;
   /** The number of periods that had an event. */
@@ -40,7 +40,7 @@ const MAX_CHANCE = 0.01;
 const MIN_PERIODS = 3;
 
 /** Finds the shortest part of a period that holds all events, and its share of the period. */
-function phaseOf(times: readonly number[], periodMs: number): Phase & { readonly share: number } {
+function phaseOf(times: readonly number[], periodMs: number): RhythmPhase & { readonly share: number } {
   const phases = times.map((time) => ((time % periodMs) + periodMs) % periodMs).sort((a, b) => a - b);
   const gaps = phases.map((phase, index) => (phases[index + 1] ?? (phases[0] ?? 0) + periodMs) - phase);
   const widest = gaps.indexOf(gaps.reduce((a, b) => Math.max(a, b), 0));
@@ -52,7 +52,7 @@ function phaseOf(times: readonly number[], periodMs: number): Phase & { readonly
 }
 
 /** Finds the part of a period, such as a day, in which all events fall. Undefined if chance explains it. */
-export function commonPhase(times: readonly number[], periodMs: number): Phase | undefined {
+export function commonPhase(times: readonly number[], periodMs: number): RhythmPhase | undefined {
   const { from, to, periods, share } = phaseOf(times, periodMs);
   const chance = periods * share ** (periods - 1);
   return periods >= MIN_PERIODS && share <= 0.25 && chance <= MAX_CHANCE ? { from, to, periods } : undefined;

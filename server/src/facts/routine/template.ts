@@ -15,7 +15,7 @@ import { withoutPayloads } from '../../log/templates/payload.ts';
 import { Shape } from '../../log/templates/shape.ts';
 import { maskedText } from '../messages/repeatedWarnings.ts';
 
-export type Message = Pick<LogRecord, 'kind' | 'message' | 'fields'>;
+export type TemplatedMessage = Pick<LogRecord, 'kind' | 'message' | 'fields'>;
 
 const MAX_LENGTH = 300;
 const MAX_COMMAND_LENGTH = 2_000;
@@ -34,7 +34,7 @@ const maskedParts = cachedByText((text) =>
 );
 
 /** Returns a record's message and exception as one line. */
-export const messageLine = ({ message, fields: { exception } }: Message): string =>
+export const messageLine = ({ message, fields: { exception } }: TemplatedMessage): string =>
   (exception ? `${message}\n${exception}` : message).trim().replaceAll('\n', ' | ');
 
 /** Masks every path and name that has a digit. Stored filters may have this template for any message. */
@@ -44,7 +44,7 @@ const coarseTemplate = (line: string): string => maskedWords(line.slice(0, MAX_L
  * Returns what records have in common if they differ only in numbers, ids, addresses and payloads, or in who wrote
  * them. A command or a package keeps its numbers.
  */
-export function messageTemplate(record: Message, keepsLogger = false): string {
+export function messageTemplate(record: TemplatedMessage, keepsLogger = false): string {
   const line = messageLine(record).slice(0, MAX_COMMAND_LENGTH);
   if (record.kind !== undefined) return coarseTemplate(withoutPayloads(line));
   const text = bareMessage(line, keepsLogger);
@@ -77,11 +77,11 @@ function indexFamilies(templates: Iterable<string>): TemplateIndex<string> {
 }
 
 /** Builds the test for the records that have one of some templates. It needs no log, so a filter holds in all. */
-export function templateTest(templates: readonly string[]): (record: Message) => boolean {
+export function templateTest(templates: readonly string[]): (record: TemplatedMessage) => boolean {
   if (templates.length === 0) return () => false;
   const texts = new Set(templates);
   const families = indexFamilies(texts);
-  const isListed = (template: string, { message }: Message): boolean =>
+  const isListed = (template: string, { message }: TemplatedMessage): boolean =>
     texts.has(template) ||
     (families.size > 0 && !!families.familyOf(shapeOf(template)) && !isDistinctAction(message));
   // A stored template has the thread and the logger if its release did not know their layout.
@@ -99,7 +99,7 @@ export class TemplateCounts {
   readonly #joinable: string[] = [];
 
   /** Counts a record under its own template, or that of its family if known. Returns that template. */
-  add(record: Message, count = 1, template = messageTemplate(record)): string {
+  add(record: TemplatedMessage, count = 1, template = messageTemplate(record)): string {
     const known = this.#counts.get(template);
     if (known === undefined && record.kind === undefined && !isDistinctAction(record.message))
       this.#joinable.push(template);

@@ -11,7 +11,7 @@ import type { Focus } from '../unusual/focus.ts';
 import { isOrdinaryInfo, traitsOf } from '../unusual/messageTraits.ts';
 import { isEffectOfEarlier } from '../unusual/otherFindings.ts';
 import { hostsOf, isOnAnyHost, isOtherAction } from '../unusual/relatedness.ts';
-import { findUnusual, outagesIn } from '../unusual/unusual.ts';
+import { findUnusual, outageSpansIn } from '../unusual/unusual.ts';
 import { nearMoment } from '../unusual/worthListing.ts';
 import { hasOrdinarySize } from './folderSize.ts';
 import { hostChangesAround, AFTER_MS } from './hostChanges.ts';
@@ -35,7 +35,7 @@ export async function rowsBefore(
   control: TaskControl = {},
 ): Promise<Unusual> {
   const { uri, line, instant, resolutionMs = 1, text } = pivot;
-  const outages = incident ? await outagesIn(snapshot, control) : [];
+  const outages = incident ? await outageSpansIn(snapshot, control) : [];
   /** Whether an event would only distract from the finding. */
   const isOfOther = (event: UnusualEvent): boolean => {
     if (!incident) return false;

@@ -50,9 +50,9 @@ export async function openBundle(
         await bundles.list(parseBundleUri(uri) ?? { file, inside: [] }, control);
       return openBundle(workspace, params, control);
     }
-    const otherLogs = unusable.filter(({ genericLog }) => genericLog && workspace.settings.otherLogs);
+    const otherLogs = unusable.filter(({ genericLog }) => genericLog && workspace.setup.settings.otherLogs);
     control.signal?.throwIfAborted();
-    workspace.openBundles = [...workspace.openBundles.filter((open) => open !== file), file];
+    workspace.update({ openBundles: [...workspace.setup.openBundles.filter((open) => open !== file), file] });
     const note = (uri: string, words: string): string => t('{0}: {1}.', workspace.shownPath(uri), words);
     return {
       uri: bundleUri({ file, inside: [''] }),
@@ -100,7 +100,7 @@ export async function readLogIn(
 /** Closes an archive and removes its logs from the workspace. */
 export function closeBundle(workspace: Workspace, params: BundleParams): null {
   const { file } = locationOf(params);
-  workspace.openBundles = workspace.openBundles.filter((open) => open !== file);
+  workspace.update({ openBundles: workspace.setup.openBundles.filter((open) => open !== file) });
   return null;
 }
 

@@ -59,7 +59,7 @@ export async function editorPage(
     return renderPage(znodesPlaceholder(about.znodes, isCancelled), new Map());
   if ('session' in about && about.decodeOnly) return renderPage(decodedSessionPage(about.session), new Map());
   if ('lines' in about)
-    return renderPage(await explain(about.lines, workspace.settings, { signal }), new Map());
+    return renderPage(await explain(about.lines, workspace.setup.settings, { signal }), new Map());
   const snapshot = await workspace.snapshot(undefined, signal);
   if ('files' in about) return renderPage(await filesPage(snapshot, about.files, signal), new Map());
   if ('znodes' in about)

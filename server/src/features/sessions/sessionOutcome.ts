@@ -102,7 +102,7 @@ type HistoryStep = Pick<SessionStep, 'uri' | 'line' | 'words' | 'kind' | 'times'
   Partial<Pick<SessionLine, 'instant' | 'text'>>;
 
 /** Returns the steps of a session's life, with its latest deletions and the other lines about it among them. */
-export function historyOf({ logs, deleted, otherLines = [] }: SessionAnswer): HistoryStep[] {
+export function stepsOfSession({ logs, deleted, otherLines = [] }: SessionAnswer): HistoryStep[] {
   const steps: HistoryStep[] = [...(logs?.life ?? [])];
   const additions: HistoryStep[] = [
     ...(deleted?.latest ?? []).map(({ path, ...line }) => ({

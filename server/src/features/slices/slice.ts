@@ -158,7 +158,7 @@ async function resolvePosition(
   const { nearest, before, after } = neighbours;
   if (!nearest)
     throw new CannotAnswer(t('{0} has no readable entry near this time. Try another time.', name));
-  const reach = { before: workspace.settings.windowMs, after: workspace.settings.windowMs };
+  const reach = { before: workspace.setup.settings.windowMs, after: workspace.setup.settings.windowMs };
   const { landing, explanation } = describeLanding({
     pivot: moment,
     zone: clock.zone.name,

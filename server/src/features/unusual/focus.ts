@@ -48,7 +48,7 @@ export function troublesOf(findings: readonly Finding[]): Trouble[] {
 export type TroubleTime = Pick<Trouble, 'from' | 'to' | 'open'>;
 
 /** The line or time that the user asks about. */
-export interface Moment extends Span {
+export interface FocusMoment extends Span {
   readonly uri?: string | undefined;
   readonly line?: number | undefined;
   readonly text?: string | undefined;

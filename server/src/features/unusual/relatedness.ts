@@ -6,7 +6,7 @@ import type { Finding } from '../../protocol/incidents.ts';
 import { type Origin, originOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { UnusualEvent } from './events.ts';
-import type { Moment } from './focus.ts';
+import type { FocusMoment } from './focus.ts';
 import { traitsOf } from './messageTraits.ts';
 import type { LocatedObservation } from './observations.ts';
 
@@ -58,7 +58,7 @@ export const isOnAnyHost = ({ members: [{ all }] }: UnusualEvent, hosts: readonl
 /** Builds the factor that prefers the hosts, sessions and znodes of the user's line and of the findings. */
 export function relatednessTo(
   findings: Findings,
-  at: Moment | undefined,
+  at: FocusMoment | undefined,
   snapshot: Snapshot,
 ): (message: LoggedMessage, origin: Origin) => number {
   const servers = serverHosts(snapshot);

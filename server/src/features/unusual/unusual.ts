@@ -15,7 +15,7 @@ import { incompleteFileNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
 import { findEvents, type UnusualEvent } from './events.ts';
-import { Focus, type Moment, troublesOf, type TroubleTime } from './focus.ts';
+import { Focus, type FocusMoment, troublesOf, type TroubleTime } from './focus.ts';
 import { type LocatedObservation, observe } from './observations.ts';
 import { belongsToOtherFinding, onsetOf } from './otherFindings.ts';
 import { relatednessTo, relatedPartFor } from './relatedness.ts';
@@ -31,7 +31,7 @@ export interface UnusualQuestion extends Partial<Span> {
   /** True if the user chose these findings. Otherwise, planned work among them is left out. */
   readonly isChosen?: boolean;
   /** The line or time that the user asks about. The rows lead up to it. */
-  readonly at?: Moment;
+  readonly at?: FocusMoment;
   /** The finding whose story the rows are for. What belongs to other findings is left out. */
   readonly storyOf?: Span;
   /** Lines that the answer shows elsewhere. */
@@ -87,7 +87,7 @@ export async function findUnusual(
   // If servers were only restarted, the user may be after something later.
   const hasFault = isChosen || at !== undefined || findings.some(({ cause }) => !mayBePlanned(cause));
   const focus = new Focus(troubles, hasFault ? span : { to: Infinity, ...span }, at);
-  const outages = await outagesIn(snapshot, control);
+  const outages = await outageSpansIn(snapshot, control);
   const outageTimes = new Focus(outages);
   const burstsOf = burstsAcross(logs);
   const relatednessOf = relatednessTo(faults, at, snapshot);
@@ -161,7 +161,7 @@ const asSeenInPart = (found: LocatedObservation): LocatedObservation | [] =>
   found.kind === 'stopped' ? [] : { ...found, kind: found.kind === 'new' ? 'rare' : found.kind };
 
 /** Returns the times of all incidents, in order. */
-export async function outagesIn(snapshot: Snapshot, { signal }: TaskControl): Promise<TroubleTime[]> {
+export async function outageSpansIn(snapshot: Snapshot, { signal }: TaskControl): Promise<TroubleTime[]> {
   const all = await mapConcurrently(await snapshot.ensembles(signal), 1, (part) =>
     findIncidents(part, { signal }),
   );

@@ -5,7 +5,7 @@ import { listsBy } from '../../log/listsBy.ts';
 import type { DifferenceKind, ZnodeComparison, ZnodeCopy, Znodes } from '../../protocol/znodes.ts';
 
 /** A sentence on how copies relate. */
-export interface Verdict {
+export interface DataSummary {
   readonly text: string;
   /** True if copies are only behind, so that their differences matter little. */
   readonly isLag?: boolean;
@@ -36,7 +36,7 @@ const countAll = ({ onlyInA, onlyInB, changed }: Record<DifferenceKind, number>)
 const ORDER: readonly ZnodeComparison['verdict'][] = ['diverged', 'behind', 'unknown'];
 
 /** Words the comparisons, the worst first. Copies that are the same count as one. */
-export function verdictsOf(answer: Znodes): Verdict[] {
+export function verdictsOf(answer: Znodes): DataSummary[] {
   const { copies, comparisons } = answer;
   const groups = sameCopies(answer);
   const copiesAt = (indexes: Iterable<number>): ZnodeCopy[] =>
@@ -62,7 +62,7 @@ export function verdictsOf(answer: Znodes): Verdict[] {
   );
   // Copies that are only behind each other are one side of a conflict.
   const sideOf = (index: number): number => firstLinked(index, behind);
-  const wordConflict = (alike: readonly ZnodeComparison[]): Verdict[] =>
+  const wordConflict = (alike: readonly ZnodeComparison[]): DataSummary[] =>
     alike.slice(0, 1).flatMap((pair) => {
       const members = [...new Set(alike.flatMap(({ a, b }) => [a, b]))];
       const [a = [], b = []] = [pair.a, pair.b].map((end) =>
@@ -71,7 +71,7 @@ export function verdictsOf(answer: Znodes): Verdict[] {
       const holdsForAll = a.length * b.length === alike.length;
       return holdsForAll ? word(pair, a, b) : alike.map((each) => word(each, [each.a], [each.b]));
     });
-  const word = (pair: ZnodeComparison, a: readonly number[], b: readonly number[]): Verdict => ({
+  const word = (pair: ZnodeComparison, a: readonly number[], b: readonly number[]): DataSummary => ({
     text: capitalised(sentenceOf(pair, copiesAt(a), copiesAt(b))),
     isLag: pair.verdict === 'behind',
     differences: differencesOf(pair, copiesAt([pair.a]), copiesAt([pair.b])),
@@ -79,7 +79,7 @@ export function verdictsOf(answer: Znodes): Verdict[] {
   const behindNewest = behind.filter(
     ({ a, b }) => !copies.some((_, newer) => isBehind(a, newer) && isBehind(b, newer)),
   );
-  const plain = (text: string): Verdict => ({ text: capitalised(text), differences: [] });
+  const plain = (text: string): DataSummary => ({ text: capitalised(text), differences: [] });
   return [
     ...[
       ...listsBy(
@@ -114,7 +114,7 @@ function differencesOf(
   pair: ZnodeComparison,
   a: readonly ZnodeCopy[],
   b: readonly ZnodeCopy[],
-): Verdict['differences'] {
+): DataSummary['differences'] {
   const labels = [
     ['onlyInA', t('only on {0}', namesOf(a))],
     ['onlyInB', t('only on {0}', namesOf(b))],

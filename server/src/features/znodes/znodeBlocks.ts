@@ -11,7 +11,7 @@ import { quoteLog } from '../../protocol/quoteLog.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { formatCount } from '../../protocol/units.ts';
 import type { Subtree, ZnodeCopy, Znodes } from '../../protocol/znodes.ts';
-import { namesOf, sameCopies, type Verdict, verdictsOf } from './verdictTexts.ts';
+import { namesOf, sameCopies, type DataSummary, verdictsOf } from './verdictTexts.ts';
 import { noDataText } from './znodes.ts';
 
 /** Further verdicts are listed without their differences. */
@@ -103,7 +103,7 @@ const doubtTexts = (copies: readonly ZnodeCopy[]): string[] =>
     return copies.length === 1 ? doubt : `${capitalised(names)} · ${doubt}`;
   });
 
-function differenceTable({ differences }: Verdict, style: ZnodeStyle): OutputBlock[] {
+function differenceTable({ differences }: DataSummary, style: ZnodeStyle): OutputBlock[] {
   const rows = differences.map(({ label, count, examples: [example] }) => [
     label,
     numberCell(count),

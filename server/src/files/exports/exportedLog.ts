@@ -13,7 +13,7 @@ import {
   fieldsInJson,
   HEAD_BYTES,
   headOf,
-  lineDecoder,
+  entryDecoder,
   linesInOrder,
   messageOfFields,
   missingHostText,
@@ -97,7 +97,7 @@ const MAX_LINES = 5_000_000;
 /** Reads a file with an entry on each line. Its log has the same lines, in written order. */
 export const convertLines: Converter = async (bytes, control = {}) => {
   const head = fileHeadOf(bytes);
-  const decode = lineDecoder(head);
+  const decode = entryDecoder(head);
   const yielder = new Yielder(control);
   const store = new TextStore(bytes.length);
   const all: StoredLine[] = [];

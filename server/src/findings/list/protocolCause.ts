@@ -1,7 +1,7 @@
 import { advise } from '../../advice/advise.ts';
 import { afterJoin, afterRepair } from '../../advice/repaired.ts';
 import { type Advice, sentences } from '../../advice/step.ts';
-import type { Diagnosed, Finding, ProblemFinding } from '../../diagnosis/rule.ts';
+import type { Diagnosed, OutageFinding, ProblemFinding } from '../../diagnosis/rule.ts';
 import { type Cluster, type Server } from '../../facts/cluster.ts';
 import { lineLocationOf } from '../../facts/evidence.ts';
 import type { IncidentCause, ServerName } from '../../protocol/incidents.ts';
@@ -11,11 +11,12 @@ export const toProtocolName = ({ node, myid }: Server): ServerName => ({
   ...(myid === undefined ? {} : { myid }),
 });
 
-export const decidingLine = ({ evidence: [line] }: Pick<Finding, 'evidence'>): Pick<IncidentCause, 'at'> =>
-  line ? { at: lineLocationOf(line) } : {};
+export const decidingLine = ({
+  evidence: [line],
+}: Pick<OutageFinding, 'evidence'>): Pick<IncidentCause, 'at'> => (line ? { at: lineLocationOf(line) } : {});
 
 function adviceOf(
-  { repair, fix, prevention }: Finding | ProblemFinding,
+  { repair, fix, prevention }: OutageFinding | ProblemFinding,
   stillOut: readonly Server[],
 ): Advice {
   if (!repair) return fix;
@@ -23,7 +24,7 @@ function adviceOf(
 }
 
 export const toProtocolCause = async (
-  cause: Diagnosed<Finding | ProblemFinding>,
+  cause: Diagnosed<OutageFinding | ProblemFinding>,
   cluster: Cluster,
   from: number,
   affected = cause.servers,

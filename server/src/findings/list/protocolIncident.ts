@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { lateStartOf } from '../../diagnosis/lateStarts.ts';
 import { isLowerBound } from '../../diagnosis/pauseTexts.ts';
-import type { Diagnosed, DiagnosedOutage, Finding } from '../../diagnosis/rule.ts';
+import type { Diagnosed, DiagnosedOutage, OutageFinding } from '../../diagnosis/rule.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { asEvidence, readEvidence, withRole } from '../../facts/evidence.ts';
 import { serverName } from '../../facts/names.ts';
@@ -61,7 +61,7 @@ async function describeIncident(
   ];
   const measured = await incidentTraffic(found, cluster, control);
   const capturedOn = capturingServers(measured);
-  const convertCause = (finding: Diagnosed<Finding>): Promise<IncidentCause> =>
+  const convertCause = (finding: Diagnosed<OutageFinding>): Promise<IncidentCause> =>
     toProtocolCause(
       {
         ...finding,

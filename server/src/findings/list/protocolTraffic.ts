@@ -1,4 +1,4 @@
-import type { Diagnosed, Finding } from '../../diagnosis/rule.ts';
+import type { Diagnosed, OutageFinding } from '../../diagnosis/rule.ts';
 import { endsProcess, isFaultLogged } from '../../diagnosis/traits.ts';
 import type { Cluster } from '../../facts/cluster.ts';
 import { readEvidence } from '../../facts/evidence.ts';
@@ -55,7 +55,7 @@ export async function incidentTraffic(
 }
 
 /** Whether a logged line gives the cause, so that the traffic has nothing to decide. */
-const isShownByLine = (cause: Diagnosed<Finding>): boolean =>
+const isShownByLine = (cause: Diagnosed<OutageFinding>): boolean =>
   cause.certainty !== 'possible' && (isFaultLogged(cause) || endsProcess(cause));
 
 async function describe(

@@ -89,7 +89,7 @@ function mergeRollingChanges(
  * Adds to each change its effect on the most frequent recurrence. `isTruncated` is true if only the latest
  * incidents are listed.
  */
-export function withVerdicts(
+export function withChangeEffects(
   changes: readonly FoundChange[],
   {
     incidents,

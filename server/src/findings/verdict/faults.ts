@@ -23,7 +23,7 @@ import { originOf, stemOf } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { clientOf, type FoundProblems } from '../list/problems.ts';
 
-export type Fault = {
+export type FaultToExplain = {
   /** The server, if its outage is not what the finding is about. */
   readonly otherServer?: ServerName;
 } & (
@@ -71,7 +71,7 @@ export function faultsOf(
   finding: Finding,
   outagesBehind: readonly Incident[],
   context: FaultContext,
-): Fault[] {
+): FaultToExplain[] {
   if ('undated' in finding) return [];
   if (finding.findingType === 'incident' && finding.outages.length > 0)
     return faultsOfIncident(finding, context);
@@ -108,10 +108,10 @@ export function faultsOf(
   ];
 }
 
-function faultsOfIncident(incident: Incident, context: FaultContext, isBehind = false): Fault[] {
+function faultsOfIncident(incident: Incident, context: FaultContext, isBehind = false): FaultToExplain[] {
   const { outages, cause, lines, kind } = incident;
   const isSudden = suddenFaultOf(cause) !== undefined;
-  const faultOf = (outage: Outage): Fault[] => {
+  const faultOf = (outage: Outage): FaultToExplain[] => {
     const { node, myid, from, fault = cause, leader } = outage;
     const host = hostOfServer(outage, context);
     const isSameEvent = !isBehind && Math.abs(from - (outages[0]?.from ?? from)) < SAME_ACTION_MS;

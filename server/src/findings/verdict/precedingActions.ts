@@ -15,7 +15,7 @@ import { formatDuration } from '../../protocol/spans.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import type { Masker } from '../../workspace/masker.ts';
-import type { Fault } from './faults.ts';
+import type { FaultToExplain } from './faults.ts';
 import { checkOf, endsProcess, type Fit, fitOf } from './fittingActions.ts';
 
 /** An action, and the step that checks it if it fits the fault. */
@@ -27,7 +27,7 @@ export interface NamedAction {
 
 interface Candidate {
   readonly action: Action;
-  readonly fault: Extract<Fault, { onset: Onset }>;
+  readonly fault: Extract<FaultToExplain, { onset: Onset }>;
   readonly fit: Fit | undefined;
 }
 
@@ -42,7 +42,7 @@ const MIN_LEAD_MS = 50;
  * its fault wins over the others. `commandToShowCut` says which commands cut the link that failed.
  */
 export function nameActions(
-  faults: readonly Fault[],
+  faults: readonly FaultToExplain[],
   actions: HostActions,
   troubles: ReadonlyMap<string, readonly number[]>,
   mask: Masker,

@@ -36,7 +36,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isWorthNaming, withClientName } from '../clients/clientFailures.ts';
 import { prepareProblems } from '../list/problems.ts';
 import { toProtocolIncident } from '../list/protocolIncident.ts';
-import { clientIn, type Fault, faultsOf, troublesOf } from './faults.ts';
+import { clientIn, type FaultToExplain, faultsOf, troublesOf } from './faults.ts';
 import { endsProcess, withChecksFirst } from './fittingActions.ts';
 import { type NamedAction, nameActions } from './precedingActions.ts';
 import { nameReport } from './precedingReports.ts';
@@ -123,7 +123,8 @@ function lossBefore(
   return isAffected ? asStatements('loss', presentSentences(loss.sentences)[0]) : [];
 }
 
-const endOf = (fault: Fault): number => ('onset' in fault ? fault.onset.to : fault.process.at) + SLACK_MS;
+const endOf = (fault: FaultToExplain): number =>
+  ('onset' in fault ? fault.onset.to : fault.process.at) + SLACK_MS;
 
 /** Finds the incidents of the servers that a client suffered from, in the order of its cause's servers. */
 export async function incidentsBehind(
@@ -233,7 +234,7 @@ const USUAL_LOGS: Readonly<Record<ActionSource, readonly [string, string]>> = {
 };
 
 /** If the hosts' logs show nothing that could have acted before the main fault, says so, or which log is missing. */
-function quietText([fault]: readonly Fault[], actions: HostActions): string | undefined {
+function quietText([fault]: readonly FaultToExplain[], actions: HostActions): string | undefined {
   if (!fault || !('onset' in fault) || !wasObserved(fault.onset, actions)) return undefined;
   const isQuiet = actionsAt(fault.onset, actions).every(
     (action) => action.isEcho === true || action.kind === 'stop' || onlyReads(action),

@@ -13,7 +13,7 @@ export {
 export { beginsAsJson, fieldsInJson, isJsonExport, isJsonWithLogLines } from './jsonExport.ts';
 export {
   isOutOfOrder,
-  lineDecoder,
+  entryDecoder,
   linesInOrder,
   mayBeOutOfOrder,
   sampleBytesFor,

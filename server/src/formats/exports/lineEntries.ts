@@ -89,7 +89,7 @@ function decode(whole: string, line: number, unwrap: LogCollector): LineEntry {
 }
 
 /** Creates the decoder for the lines of a file. */
-export function lineDecoder({ lines }: FileHead): (text: string, line: number) => LineEntry {
+export function entryDecoder({ lines }: FileHead): (text: string, line: number) => LineEntry {
   const unwrap = wrapperOf(lines) ?? learnCollector(lines) ?? plainLine;
   return (text, line) => decode(text, line, unwrap);
 }
@@ -101,8 +101,8 @@ function needsSorting(entries: readonly LineEntry[], storage: Storage): boolean 
   return isUnsorted(collected) || (storage === 'json' && restartsOnMostHosts(collected));
 }
 
-/** Like {@link lineDecoder}, but learns no unknown prefix, which takes too long for every file. */
-export function sampleDecoder({ lines }: FileHead): ReturnType<typeof lineDecoder> {
+/** Like {@link entryDecoder}, but learns no unknown prefix, which takes too long for every file. */
+export function sampleDecoder({ lines }: FileHead): ReturnType<typeof entryDecoder> {
   const unwrap = wrapperOf(lines) ?? plainLine;
   return (text, line) => decode(text, line, unwrap);
 }

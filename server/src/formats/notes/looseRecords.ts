@@ -9,7 +9,7 @@ import { clientReader } from '../clients/reader.ts';
 import { myidOn } from '../detect.ts';
 import { knownMessageIn } from '../paste/messages.ts';
 import { suffixStart } from '../paste/prefix.ts';
-import { type PastedLine, readLine } from '../paste/readLine.ts';
+import { type ClassifiedLine, readLine } from '../paste/readLine.ts';
 import { CLICKHOUSE_KEEPER } from '../refusal.ts';
 import { divideText } from './excerpts.ts';
 
@@ -76,7 +76,7 @@ export async function readLooseText(document: string): Promise<LooseText> {
 }
 
 function recordsIn(excerpt: readonly TextLine[], isQuotation: (line: TextLine) => boolean): LooseRecord[] {
-  const groups: { first: PastedLine; level: Level | undefined; lines: [TextLine, ...TextLine[]] }[] = [];
+  const groups: { first: ClassifiedLine; level: Level | undefined; lines: [TextLine, ...TextLine[]] }[] = [];
   let endsInFrame = false;
   for (const { line, text: whole } of excerpt) {
     const text = whole.slice(0, MAX_LINE_LENGTH).trimEnd();
@@ -125,7 +125,7 @@ function recordsIn(excerpt: readonly TextLine[], isQuotation: (line: TextLine) =
   });
 }
 
-function levelOn(text: string, { kind }: PastedLine, isQuoted: boolean): Level | undefined {
+function levelOn(text: string, { kind }: ClassifiedLine, isQuoted: boolean): Level | undefined {
   if (kind === 'exception') return 'ERROR';
   const hasTime = TIME.test(text);
   if (!hasTime && SOURCE_CODE.test(text)) return undefined;

@@ -27,7 +27,7 @@ export interface PastedHeader {
 }
 
 /** The kind of one line, judged alone. `text` is its content, which starts at column `start`. */
-export type PastedLine = { readonly start: number; readonly text: string } & (
+export type ClassifiedLine = { readonly start: number; readonly text: string } & (
   | { readonly kind: 'header'; readonly header: PastedHeader }
   | { readonly kind: 'exception' | 'frame' | 'text' }
 );
@@ -39,7 +39,7 @@ const EXCEPTION =
 const UNCAUGHT = /Exception in thread "[^"]{1,200}" $/;
 
 /** Finds an exception or stack frame on a line, unless a message precedes it. */
-function readTraceLine(line: string): PastedLine | undefined {
+function readTraceLine(line: string): ClassifiedLine | undefined {
   const exception = EXCEPTION.exec(line);
   const frame = FRAME.exec(line);
   const isException = exception !== null && (frame === null || exception.index < frame.index);
@@ -51,7 +51,7 @@ function readTraceLine(line: string): PastedLine | undefined {
 }
 
 /** Classifies one line of a paste, without looking at its neighbours. */
-export function readLine(line: string): PastedLine {
+export function readLine(line: string): ClassifiedLine {
   return readTraceLine(line) ?? readHeaderLine(line) ?? { kind: 'text', start: 0, text: line };
 }
 
@@ -61,7 +61,7 @@ export const traceStart = (message: string): number => EXCEPTION.exec(message)?.
 /** Matches the separator before a message, in ZooKeeper's own layout and in most others. */
 const BEFORE_MESSAGE = /@\d{1,5}\] - |^[\s\]:|-]{0,9}/g;
 
-function readHeaderLine(line: string): PastedLine | undefined {
+function readHeaderLine(line: string): ClassifiedLine | undefined {
   const end = suffixStart(line);
   const text = line.slice(0, end);
   const suffix = line.slice(end);

@@ -2,11 +2,11 @@ import { readException } from '../../zookeeper/exceptions/readException.ts';
 import { clientReader } from '../clients/reader.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { messageAbove, missingBeginning, knownMessageIn } from './messages.ts';
-import { type PastedHeader, type PastedLine, readLine } from './readLine.ts';
+import { type PastedHeader, type ClassifiedLine, readLine } from './readLine.ts';
 import { restoreLine } from './restoreLine.ts';
 
 /** A classified line of pasted text, with its line number and full text. */
-export type NumberedLine = PastedLine & { readonly line: number; readonly fullText: string };
+export type NumberedLine = ClassifiedLine & { readonly line: number; readonly fullText: string };
 
 export interface PastedRecord {
   readonly header: PastedHeader;

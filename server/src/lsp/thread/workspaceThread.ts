@@ -73,7 +73,7 @@ export class WorkspaceThread implements Delegate {
    */
   async answer(request: RawRequest, token: CancellationToken): Promise<EncodedResult | ResponseError> {
     const { method, params } = request;
-    await this.#editor.workspace.configured;
+    await this.#editor.workspace.setup.configured;
     try {
       const thread = this.#synchronise(documentOf(params));
       return new EncodedResult(await thread.sendRequest<Uint8Array>(method, params, token));

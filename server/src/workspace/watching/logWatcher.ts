@@ -58,16 +58,19 @@ export class LogWatcher {
       this.#notify({ replaced: uri });
     });
     let last: Snapshot | undefined;
-    workspace.onScanned = (snapshot) => {
-      this.#seen ??= diskStateOf(snapshot);
-      // Another tab or folder may have to be watched.
-      if (snapshot !== last) this.#schedule(true);
-      last = snapshot;
-    };
+    workspace.update({
+      onScanned: (snapshot) => {
+        this.#seen ??= diskStateOf(snapshot);
+        // Another tab or folder may have to be watched.
+        if (snapshot !== last) this.#schedule(true);
+        last = snapshot;
+      },
+    });
   }
 
   stop(): void {
-    this.#workspace.onScanned = this.#pending = undefined;
+    this.#workspace.update({ onScanned: undefined });
+    this.#pending = undefined;
     clearTimeout(this.#timer);
     this.#watches.set([]);
   }
@@ -91,7 +94,7 @@ export class LogWatcher {
 
   #schedule(mayHaveChanged: boolean): void {
     this.#mayHaveChanged ||= mayHaveChanged;
-    if (!this.#workspace.onScanned || !(this.#mayHaveChanged || this.#pending)) return;
+    if (!this.#workspace.setup.onScanned || !(this.#mayHaveChanged || this.#pending)) return;
     const waitMs = Math.max(DELAY_MS, this.#restsUntil - performance.now());
     this.#timer ??= setTimeout(() => void this.#run(), waitMs).unref();
   }
@@ -147,13 +150,13 @@ export class LogWatcher {
 
   /** Watches the folders that were read, and polls if one with logs cannot be watched. */
   async #watch({ logs, otherLogs }: Snapshot, listed: readonly string[]): Promise<void> {
-    const { folders, openUris, previewUris } = this.#workspace;
+    const { folders, openUris, previewUris } = this.#workspace.setup;
     const pathsOf = (uris: readonly string[]): string[] =>
       uris.flatMap((uri) => localPath(parseBundleUri(uri)?.file ?? fileOf(uri)) ?? []);
     const targets = await linkTargets(pathsOf([...openUris, ...previewUris]));
     const files = [...targets, ...pathsOf([...logs, ...otherLogs].map(({ uri }) => uri))];
     const needed = [...pathsOf(folders), ...files.map((path) => dirname(path))];
-    if (this.#workspace.onScanned) this.#watches.set([...needed, ...listed]);
+    if (this.#workspace.setup.onScanned) this.#watches.set([...needed, ...listed]);
     this.#isPolling = !needed.every((folder) => this.#watches.has(folder));
   }
 }

@@ -3,7 +3,7 @@ import { asEvidence, withRole } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { BurstOrigin } from '../../../facts/sessions/burstOrigins.ts';
 import type { ExpiryBurst } from '../../../facts/sessions/expiries.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { checkServerSide, silenceSuspects } from '../sessions/clientSilent.ts';
 
 export const clientsSilent: Rule = {
@@ -21,7 +21,7 @@ export const clientsSilent: Rule = {
 };
 
 /** Describes a burst whose sessions agree on no cause. */
-export const describeSilence = ({ server, first, creator }: ExpiryBurst & BurstOrigin): Finding => ({
+export const describeSilence = ({ server, first, creator }: ExpiryBurst & BurstOrigin): OutageFinding => ({
   certainty: 'possible',
   guess: { suspects: silenceSuspects() },
   isSymptom: true,

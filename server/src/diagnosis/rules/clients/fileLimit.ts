@@ -11,7 +11,7 @@ import { isOnlySuspected } from '../../../facts/peers/joinLog.ts';
 import { NEAR_MS } from '../../../facts/state/outages/failures.ts';
 import { type Interval, shift } from '../../../log/instant.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 const ERROR_TEXT = 'Too many open files';
 
@@ -61,7 +61,7 @@ const isRefusedClient = ({ kind, text }: Message): boolean =>
   kind === 'too-many-open-files' ||
   /^(?:Ignoring exception$|Failed to accept a connection|An exceptionCaught\(\) event was fired)/.test(text);
 
-async function findFileLimitIn(server: Server, span: Interval): Promise<Finding | undefined> {
+async function findFileLimitIn(server: Server, span: Interval): Promise<OutageFinding | undefined> {
   const errors = await messagesWith(server, ERROR_TEXT, span);
   if (errors.length === 0) return undefined;
   // Refused clients do not take a server out of the quorum, but any other failure may.

@@ -9,7 +9,7 @@ import { onsetOf } from '../../../facts/state/outages/failures.ts';
 import type { Interval } from '../../../log/instant.ts';
 import { serverSentence } from '../../errorRule.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 const KINDS = ['sync-proposal-gap', 'proposal-cache-out-of-order'] as const;
 
@@ -39,7 +39,7 @@ async function findGap(
   server: Server,
   span: Interval,
   kinds: readonly (typeof KINDS)[number][] = KINDS,
-): Promise<Finding | undefined> {
+): Promise<OutageFinding | undefined> {
   const error = await lastExplainedError(server, span, kinds);
   if (!error) return undefined;
   const verbPhrase = t('found a gap in the history of transactions');

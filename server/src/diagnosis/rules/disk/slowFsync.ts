@@ -22,7 +22,7 @@ import { serverSentence } from '../../errorRule.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import {
   type DiagnosedOutage,
-  type Finding,
+  type OutageFinding,
   firstAtFault,
   type Guess,
   type ProblemFinding,
@@ -53,7 +53,7 @@ export const slowFsync: ExcerptRule = {
     const { server, cause } = outage;
     const first = cause.id === slowFsync.id && findCausingSlowFsync(outage, cluster);
     if (!first) return undefined;
-    const stalls = new Map<Server, Finding>();
+    const stalls = new Map<Server, OutageFinding>();
     for (const other of cluster.servers) {
       const fsync = other !== server && (await stallDuring(first, other));
       if (fsync) stalls.set(other, await describeStall(fsync, other, cluster));
@@ -62,7 +62,7 @@ export const slowFsync: ExcerptRule = {
     const servers = [server, ...stalls.keys()];
     const lines = [...stalls.values()].flatMap(({ evidence }) => evidence).slice(0, MAX_OTHER_LINES);
     const evidence = [...cause.evidence, ...lines.map((line) => withRole('cause', line))];
-    const joined = new Map<DiagnosedOutage, Finding>();
+    const joined = new Map<DiagnosedOutage, OutageFinding>();
     for (const [other, stall] of stalls) {
       const own = outages.find((each) => each.server === other);
       if (own && (!own.isOwnFault || own.cause.id === cause.id || own.cause.isSymptom))
@@ -143,7 +143,11 @@ export const slowFsync: ExcerptRule = {
   },
 };
 
-async function describeStall(fsync: TroubleMessage, server: Server, cluster: Cluster): Promise<Finding> {
+async function describeStall(
+  fsync: TroubleMessage,
+  server: Server,
+  cluster: Cluster,
+): Promise<OutageFinding> {
   const duration = formatDuration(fsync.ms ?? 0);
   const hasRun = await showsSlowDisk([fsync], server, cluster);
   const verbPhrase = hasRun

@@ -6,7 +6,7 @@ import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { periodsBegunIn } from '../../../facts/state/roles/periods.ts';
 import { findEmptyStart } from '../../../facts/state/roles/staticMembership.ts';
 import { only } from '../../../log/listsBy.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 export const cameBackEmpty: Rule = {
   id: 'ended/came-back-empty',
@@ -38,7 +38,7 @@ export const cameBackEmpty: Rule = {
 };
 
 /** Adds to the finding about a stop that the server came back empty, if it did. */
-export async function withEmptyReturn(outage: ServerOutage, finding: Finding): Promise<Finding> {
+export async function withEmptyReturn(outage: ServerOutage, finding: OutageFinding): Promise<OutageFinding> {
   const line = await findEmptyReturn(outage);
   if (!line) return finding;
   return {

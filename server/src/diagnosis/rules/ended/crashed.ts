@@ -15,7 +15,7 @@ import { failuresIn, type ServerOutage } from '../../../facts/state/outages/outa
 import { shift } from '../../../log/instant.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { errorTexts } from '../exceptions/texts.ts';
 
@@ -52,7 +52,7 @@ async function describe(
   outage: ServerOutage,
   cluster: Cluster,
   hasEnded: boolean,
-): Promise<Finding> {
+): Promise<OutageFinding> {
   const error = (await errorsAtOnset(outage)).find((other) => isSameLine(failure, other));
   const exit = await exitAfter(failure, outage.server);
   const cause = error ?? exit?.error;

@@ -14,7 +14,7 @@ import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
 import { findFullHeap } from '../../../facts/pauses/fullHeap.ts';
 import { peerReportOf, type ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { containerDetail } from '../../reportedExits.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
 /** The end of a process that logged no error. */
@@ -53,10 +53,10 @@ export async function endEvidence(
   outage: ServerOutage,
   { how, jvmEnd, silentSince, signal, exit }: ExitWithoutError,
   cluster: Cluster,
-): Promise<Pick<Finding, 'evidence' | 'moreEvidence' | 'detail'>> {
+): Promise<Pick<OutageFinding, 'evidence' | 'moreEvidence' | 'detail'>> {
   const { server, nextRole, from } = outage;
   const name = serverName(server);
-  const moreEvidence: Finding['moreEvidence'] = async () => [
+  const moreEvidence: OutageFinding['moreEvidence'] = async () => [
     asTimeMark(
       await lastLineUpTo(silentSince ?? from, server),
       t('last log line of {0} before its process ended', name),

@@ -8,10 +8,10 @@ import { type Advice, askWhatRan } from '../../../advice/step.ts';
 import { podOf } from '../../../facts/kubernetes/pods.ts';
 import { formatNameList, serverName } from '../../../facts/names.ts';
 import { containerDetail, fromEndReports, isOnlyInDocker } from '../../reportedExits.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { collectedFilesOf, endEvidence, findExitWithoutError } from './exitWithoutError.ts';
 
-const killedTexts = (): Pick<Finding, 'label' | 'verbPhrase' | 'verbPhraseForAll'> => ({
+const killedTexts = (): Pick<OutageFinding, 'label' | 'verbPhrase' | 'verbPhraseForAll'> => ({
   label: t('Killed'),
   verbPhrase: t('was killed with SIGKILL'),
   verbPhraseForAll: () => t('were killed with SIGKILL'),
@@ -74,7 +74,7 @@ export const killed: Rule = {
           : text && (hasKernelLog ? text : checkKernelLog(text, servers)),
       ];
     };
-    const finding: Finding = {
+    const finding: OutageFinding = {
       // A missing line proves nothing: the GC log may be cut off, or come from a JVM that words it differently.
       certainty: end.signal && !end.signal.isInferred ? 'proven' : 'likely',
       servers: [outage.server],

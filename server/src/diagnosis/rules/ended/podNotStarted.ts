@@ -16,7 +16,7 @@ import { deletionIn, isReplaced } from '../../../facts/kubernetes/rollouts.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { periodBegunBy } from '../../../facts/state/roles/periods.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 /** A new pod often waits for a shorter time, as for its volume. */
 const MIN_WAIT_MS = 30_000;
@@ -82,7 +82,7 @@ function findScaleDown(
   { server, from, isOpen }: ServerOutage,
   pod: KnownPod,
   cluster: Cluster,
-): Finding | undefined {
+): OutageFinding | undefined {
   const deletion = isOpen && !pod.described && deletionIn(server, from, Infinity, cluster);
   if (!deletion || isReplaced(server, deletion, cluster, Infinity)) return undefined;
   return {

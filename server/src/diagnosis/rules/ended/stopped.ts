@@ -9,7 +9,7 @@ import { type Report, reportSentence } from '../../../facts/kubernetes/reports.t
 import { isDeletion, wasRolledOut } from '../../../facts/kubernetes/rollouts.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { withEmptyReturn } from './cameBackEmpty.ts';
 import {
   collectedFilesOf,
@@ -78,7 +78,7 @@ function stopOfPod(
   { server, from }: ServerOutage,
   report: Report,
   cluster: Cluster,
-): Omit<Finding, 'certainty' | 'evidence'> {
+): Omit<OutageFinding, 'certainty' | 'evidence'> {
   const hasReason = report.event.reason !== 'Killing';
   const check = wasRolledOut(server, from, from, cluster)
     ? t('If the rollout was not planned, find out who changed the StatefulSet.')

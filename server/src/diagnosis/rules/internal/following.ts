@@ -13,7 +13,7 @@ import {
 } from '../../../facts/state/outages/fatalErrors.ts';
 import { describeError } from '../../errorRule.ts';
 import { collectMessages, problemFields } from '../../repeats.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 const isLeaderLoss = ({ kind }: Message): boolean => kind === 'learner-lost-leader';
 
@@ -62,7 +62,7 @@ const searchIssueTracker = (): string =>
 
 const verbPhrase = (): string => t('failed to follow the leader because of an internal error');
 
-function findingOf(errors: readonly FatalError[], server: Server): Finding | undefined {
+function findingOf(errors: readonly FatalError[], server: Server): OutageFinding | undefined {
   const last = errors.at(-1);
   return (
     last && {

@@ -15,7 +15,7 @@ import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { leaderDuring } from '../../../facts/state/roles/leaders.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { hasChange } from '../../../zookeeper/version.ts';
-import type { Finding, Guess } from '../../rule.ts';
+import type { OutageFinding, Guess } from '../../rule.ts';
 
 /**
  * Quotes the last of some similar lines as evidence, with their count on the same server. `title` receives
@@ -69,7 +69,7 @@ export const failedStartFields = (
   errors: readonly Message[],
   { server, lostRole }: ServerOutage,
   config?: Evidence,
-): Pick<Finding, 'kind' | 'certainty' | 'servers' | 'evidence'> => ({
+): Pick<OutageFinding, 'kind' | 'certainty' | 'servers' | 'evidence'> => ({
   // For compatibility of the JSON, a failed restart has the kind `ended`, whatever its cause.
   ...(lostRole.role !== 'unknown' && errors[0]?.kind === 'start-failed' && { kind: 'ended' }),
   certainty: 'proven',

@@ -9,7 +9,7 @@ import {
   possibleRemoval,
   reconfigurationText,
 } from '../../../facts/state/roles/reconfigurations.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 export const reconfiguration: Rule = {
   id: 'config-mismatch/reconfiguration',
@@ -44,7 +44,10 @@ export const reconfiguration: Rule = {
   },
 };
 
-async function findPossibleRemoval(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function findPossibleRemoval(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<OutageFinding | undefined> {
   const change = outage.lostRole.role === 'leading' ? undefined : possibleRemoval(outage, cluster);
   return (
     change && {

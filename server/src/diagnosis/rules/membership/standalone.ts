@@ -11,7 +11,7 @@ import { messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
 import { type StandaloneRun, standaloneRuns } from '../../../facts/state/roles/standalone.ts';
 import { instant, shift } from '../../../log/instant.ts';
-import type { Finding, ProblemFinding, Rule } from '../../rule.ts';
+import type { OutageFinding, ProblemFinding, Rule } from '../../rule.ts';
 
 export const standalone: Rule = {
   id: 'config-mismatch/standalone',
@@ -96,7 +96,7 @@ async function findingOf(
   server: Server,
   { period, lastMemberRole, availableOthers }: StandaloneRun,
   cluster: Cluster,
-): Promise<Finding> {
+): Promise<OutageFinding> {
   const name = serverName(server);
   const starting = { from: shift(period.from, -STARTING_MS), to: period.from };
   const warning = (await messagesOf(server, ['standalone-for-want-of-quorum'], starting)).at(-1);

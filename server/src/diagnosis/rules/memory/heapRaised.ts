@@ -5,7 +5,7 @@ import { formatServerTime, serverName } from '../../../facts/names.ts';
 import { maxHeapMb } from '../../../facts/pauses/fullHeap.ts';
 import { periodsInRole } from '../../../facts/state/roles/periods.ts';
 import { type Instant, shift } from '../../../log/instant.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 
 /** The factor by which the heap must have grown. A JVM reports a slightly different maximum at each start. */
 const MIN_GROWTH = 1.2;
@@ -20,7 +20,7 @@ export async function repairByLargerHeap(
   at: Instant,
   server: Server,
   filler: HeapFiller | undefined,
-): Promise<Pick<Finding, 'repair' | 'prevention'>> {
+): Promise<Pick<OutageFinding, 'repair' | 'prevention'>> {
   const oldHeapMb = await maxHeapMb(server, shift(at, -1));
   if (oldHeapMb === undefined) return {};
   const starts = periodsInRole(server, 'starting').filter(({ from }) => from >= at);

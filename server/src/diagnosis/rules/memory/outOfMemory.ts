@@ -17,7 +17,7 @@ import { type Instant, instant, type Interval } from '../../../log/instant.ts';
 import { describeError, serverSentence } from '../../errorRule.ts';
 import { collectMessages, problemFields, messageGroupOf } from '../../repeats.ts';
 import { type EndTexts, fromEndReports } from '../../reportedExits.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { searchForError } from '../exceptions/texts.ts';
 import { explainHeap, type HeapContents } from './heapContents.ts';
 import { heapEvidence } from './heapEvidence.ts';
@@ -100,7 +100,7 @@ async function findLoggedError(
   span: Interval,
   { server }: ServerOutage,
   cluster: Cluster,
-): Promise<Finding | undefined> {
+): Promise<OutageFinding | undefined> {
   const errors = (await messagesWith(server, 'MemoryError', span)).filter(isOutOfMemory);
   const [first] = errors;
   if (!first) return undefined;
@@ -119,7 +119,10 @@ async function findLoggedError(
  * Finds a leader that cannot create threads. It keeps leading, but no server can join, because each needs new
  * threads.
  */
-async function leaderOutOfThreads(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function leaderOutOfThreads(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<OutageFinding | undefined> {
   const { server, to } = outage;
   for (const leader of cluster.servers.filter((other) => other !== server)) {
     const errors = (await messagesWith(leader, 'MemoryError', outage)).filter(

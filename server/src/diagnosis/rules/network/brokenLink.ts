@@ -18,7 +18,7 @@ import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
 import { isInOwnLog, type ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
 import { shift } from '../../../log/instant.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
 /** Whether the server kept running: only then can the network be the cause. */
@@ -51,7 +51,7 @@ export async function findTimedOutLink(
 }
 
 /** The measured traffic between a server and the peer that it lost. */
-export interface MeasuredLink extends Pick<Finding, 'evidence'> {
+export interface MeasuredLink extends Pick<OutageFinding, 'evidence'> {
   readonly peer: Server;
   /** The more telling direction, and the other one. */
   readonly way: Direction;
@@ -103,7 +103,7 @@ function cameBackAtOnce({ servers: { leader }, trouble }: LostLink): boolean {
 }
 
 /** The `verbPhraseForAll` that network rules share, so that their servers are named in one sentence. */
-export function cutOffFromLeader(findings: readonly Finding[]): string {
+export function cutOffFromLeader(findings: readonly OutageFinding[]): string {
   const sides = findings[0]?.sides;
   const isOneSide = findings.every(({ servers }) =>
     servers.every((server) => sides?.cutOff.includes(server)),

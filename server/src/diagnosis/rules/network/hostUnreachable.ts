@@ -4,7 +4,7 @@ import type { Server } from '../../../facts/cluster.ts';
 import { lacksPackets } from '../../../facts/links/traffic/direction.ts';
 import { formatServerList, serverName } from '../../../facts/names.ts';
 import { peerReportOf } from '../../../facts/state/outages/outages.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { cutOffFromLeader, findMeasuredLink, keptRunning, type MeasuredLink } from './brokenLink.ts';
 
 export const hostUnreachable: Rule = {
@@ -50,7 +50,11 @@ export const hostUnreachable: Rule = {
 const isUnanswered = ({ bothRan, way }: MeasuredLink, server: Server): boolean =>
   !bothRan && lacksPackets(way) && way.to === server;
 
-function describeHost(server: Server, { way, evidence }: MeasuredLink, peers: readonly Server[]): Finding {
+function describeHost(
+  server: Server,
+  { way, evidence }: MeasuredLink,
+  peers: readonly Server[],
+): OutageFinding {
   return {
     certainty: 'proven',
     servers: [server],

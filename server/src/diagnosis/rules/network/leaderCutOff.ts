@@ -13,7 +13,7 @@ import { isQuorum } from '../../../facts/quorum.ts';
 import { peerReportOf } from '../../../facts/state/outages/outages.ts';
 import { type Instant, type Interval, shift } from '../../../log/instant.ts';
 import { certaintyIf } from '../../certainty.ts';
-import type { DiagnosedOutage, Finding, Rule, SharedFinding } from '../../rule.ts';
+import type { DiagnosedOutage, OutageFinding, Rule, SharedFinding } from '../../rule.ts';
 import { cutOffFromLeader, lostContactWithLeader, keptRunning } from './brokenLink.ts';
 import { connectionReset } from './reset.ts';
 
@@ -145,11 +145,11 @@ function withSides(
   finding: SharedFinding,
   sides: Sides,
   outages: readonly DiagnosedOutage[],
-  provenCause: Finding | undefined,
+  provenCause: OutageFinding | undefined,
 ): SharedFinding {
   const { outage: leader, effects: _effects, ...ofLeader } = finding;
   const others = formatServerList(sides.quorum);
-  const ofSide: Finding = {
+  const ofSide: OutageFinding = {
     ...ofLeader,
     sides,
     servers: sides.cutOff,

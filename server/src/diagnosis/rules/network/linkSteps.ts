@@ -7,7 +7,7 @@ import { type Direction, trafficOf } from '../../../facts/links/traffic/traffic.
 import { lastUnansweredVote } from '../../../facts/links/votes.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 
 const STANDARD_MTU = 1500;
 
@@ -44,10 +44,10 @@ export const checkWhatHoldsPackets = ({ from, to }: Direction): AdviceStep => ({
  * until TCP gives it up, which takes about 15 minutes.
  */
 export async function withWayBack(
-  finding: Finding,
+  finding: OutageFinding,
   { server, isOpen }: ServerOutage,
   peer: Server,
-): Promise<Finding> {
+): Promise<OutageFinding> {
   const election = server.periods.at(-1);
   if (!isOpen || election?.role !== 'looking') return finding;
   return (await lastUnansweredVote(server, peer, election))

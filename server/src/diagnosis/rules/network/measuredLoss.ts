@@ -9,7 +9,7 @@ import { serverName } from '../../../facts/names.ts';
 import { stalledSyncs } from '../../../facts/peers/stalledSyncs.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 import { cutOffFromLeader, findMeasuredLink, type MeasuredLink } from './brokenLink.ts';
 import { checkWhatHoldsPackets, pingMeasuredSize, withWayBack } from './linkSteps.ts';
 
@@ -29,14 +29,14 @@ export async function findMeasuredLoss(
   form: LossForm,
   outage: ServerOutage,
   cluster: Cluster,
-): Promise<Finding | undefined> {
+): Promise<OutageFinding | undefined> {
   const link = await findMeasuredLink(outage, cluster);
   if (!link?.bothRan || !lacksPackets(link.way) || formOf(link) !== form) return undefined;
   const { way, peer, evidence } = link;
   const names = [serverName(outage.server), serverName(peer)];
   const hasDirection = form === 'large' || form === 'one-way' || way.sign === 'dropped-by-host';
   const steps = await stepsFor(link, outage, cluster);
-  const finding: Finding = {
+  const finding: OutageFinding = {
     ...headlineOf(link),
     certainty: 'proven',
     servers: [outage.server],
@@ -54,7 +54,7 @@ export async function findMeasuredLoss(
   return withWayBack(finding, outage, peer);
 }
 
-function headlineOf(link: MeasuredLink): Pick<Finding, 'label' | 'verbPhrase'> {
+function headlineOf(link: MeasuredLink): Pick<OutageFinding, 'label' | 'verbPhrase'> {
   const peer = serverName(link.peer);
   if (link.way.sign === 'only-large')
     return {

@@ -6,7 +6,7 @@ import { votesAfterLoss } from '../../../facts/links/votes.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
 import { shift } from '../../../log/instant.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, findTimedOutLink } from './brokenLink.ts';
 import { withWayBack } from './linkSteps.ts';
@@ -38,7 +38,7 @@ export const oneWay: Rule = {
     if (!waiting) return undefined;
     const name = serverName(server);
     const leader = serverName(link.leader);
-    const finding: Finding = {
+    const finding: OutageFinding = {
       certainty: 'likely',
       servers: [server],
       label: t('One-way partition'),

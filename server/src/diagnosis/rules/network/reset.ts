@@ -19,7 +19,7 @@ import { only } from '../../../log/listsBy.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
 import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.ts';
 import { withEnglishErrors } from '../../../zookeeper/exceptions/systemErrors.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { findMeasuredLink, keptRunning, lostContactWithLeader, type MeasuredLink } from './brokenLink.ts';
 import { withWayBack } from './linkSteps.ts';
@@ -128,14 +128,14 @@ const lookBetween = (from: string, to: string): string =>
   );
 
 /** Describes a reset that only the leader got. The learner did not close the connection, because it went on waiting. */
-async function findOneSidedReset(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function findOneSidedReset(outage: ServerOutage, cluster: Cluster): Promise<OutageFinding | undefined> {
   const { server } = outage;
   const { leader, lost } = leaderLinkOf(outage, cluster);
   const reset = earlierResetOf(outage, cluster);
   if (!leader || !reset || !(await keptRunning(outage, cluster))) return undefined;
   const name = serverName(server);
   const leaderName = serverName(leader);
-  const finding: Finding = {
+  const finding: OutageFinding = {
     certainty: 'likely',
     servers: [server],
     label: t('Connection reset'),
@@ -155,7 +155,11 @@ async function findOneSidedReset(outage: ServerOutage, cluster: Cluster): Promis
   return withWayBack(finding, outage, leader);
 }
 
-function describeReset({ way, peer, evidence }: MeasuredLink, server: Server, cluster: Cluster): Finding {
+function describeReset(
+  { way, peer, evidence }: MeasuredLink,
+  server: Server,
+  cluster: Cluster,
+): OutageFinding {
   const from = serverName(way.from);
   const to = serverName(way.to);
   return {

@@ -4,7 +4,7 @@ import { findSides } from '../../../facts/links/sides.ts';
 import { votesAfterLoss } from '../../../facts/links/votes.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 import { cutOffFromLeader, findTimedOutLink, lostContactWithLeader } from './brokenLink.ts';
 import { withWayBack } from './linkSteps.ts';
@@ -53,7 +53,7 @@ export const networkTimeout: Rule = {
         ],
         evidence: [troubleEvidence(link.lost, cluster)],
       };
-    const finding: Finding = {
+    const finding: OutageFinding = {
       certainty: 'likely',
       servers: [outage.server],
       label: t('Network timeout'),

@@ -9,7 +9,7 @@ import { instant } from '../../../log/instant.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatSpan } from '../../../protocol/spans.ts';
 import { longestPause, pauseName, upperBoundOfPauses } from '../../pauseTexts.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { gcFix, cpuStarvationSentence } from './gcFix.ts';
 import { describeOngoingGc } from './unfinishedGc.ts';
 
@@ -61,7 +61,7 @@ export async function describeGcPause(
   pause: ServerPause,
   server: Server,
   cluster: Cluster,
-): Promise<Finding> {
+): Promise<OutageFinding> {
   const name = pauseName(pause);
   const thread = pause.stalledThread;
   const verbPhrase =

@@ -8,7 +8,7 @@ import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 import { checkStall } from './stallStep.ts';
 
 const MAX_QUOTE_LENGTH = 50;
@@ -51,7 +51,7 @@ export const slowSteps: ExcerptRule = {
   },
 };
 
-async function describe(steps: readonly SlowStep[], server: Server): Promise<Finding> {
+async function describe(steps: readonly SlowStep[], server: Server): Promise<OutageFinding> {
   const { before, after, ms } = steps.reduce((slowest, step) => (step.ms > slowest.ms ? step : slowest));
   const [from = '', to = ''] = [before, after].map(({ message }) =>
     quoteLog(message.slice(0, MAX_QUOTE_LENGTH)),

@@ -8,7 +8,7 @@ import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { instant } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 export const deadlock: Rule = {
   id: 'frozen/deadlock',
@@ -39,12 +39,12 @@ export const deadlock: Rule = {
   },
 };
 
-async function findInOutage(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function findInOutage(outage: ServerOutage, cluster: Cluster): Promise<OutageFinding | undefined> {
   const dump = (await dumpsDuring(outage, cluster)).find((other) => other.deadlock);
   return dump && describe(dump);
 }
 
-const describe = ({ server, at, deadlock: report }: ThreadDump): Finding => ({
+const describe = ({ server, at, deadlock: report }: ThreadDump): OutageFinding => ({
   certainty: 'proven',
   servers: [server],
   label: t('Deadlock'),

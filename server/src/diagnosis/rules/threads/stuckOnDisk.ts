@@ -6,7 +6,7 @@ import { dumpsDuring, type ThreadDump } from '../../../facts/attachments/threadD
 import type { Cluster } from '../../../facts/cluster.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 export const stuckOnDisk: Rule = {
   id: 'disk/hung',
@@ -33,7 +33,10 @@ const diskCallIn = ({ threads }: ThreadDump): ThreadDump['threads'][number]['fra
   threads.find(({ name, frames }) => name === 'SyncThread' && DISK_CALL.test(frames[0]?.text ?? ''))
     ?.frames[0];
 
-async function findBlockedSyncThread(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function findBlockedSyncThread(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<OutageFinding | undefined> {
   const dumps = await dumpsDuring(outage, cluster);
   const [first] = dumps;
   if (!first || !dumps.every(diskCallIn)) return undefined;

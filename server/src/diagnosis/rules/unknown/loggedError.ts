@@ -12,7 +12,7 @@ import { onsetOf } from '../../../facts/state/outages/failures.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 
 export const loggedError: ExcerptRule = {
   id: 'unknown/logged-error',
@@ -56,7 +56,7 @@ export const loggedError: ExcerptRule = {
 
 const MAX_QUOTE_LENGTH = 160;
 
-function describe(error: ExplainedError): Finding {
+function describe(error: ExplainedError): OutageFinding {
   const name = serverName(error.server);
   return {
     certainty: 'proven',

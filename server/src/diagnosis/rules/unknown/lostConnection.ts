@@ -19,7 +19,7 @@ import type { LineLocation } from '../../../protocol/incidents.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { exceptionTexts, readException } from '../../../zookeeper/exceptions/readException.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 import { troubleEvidence } from '../../troubleEvidence.ts';
 
 export const lostConnection: Rule = {
@@ -58,7 +58,7 @@ export const lostConnection: Rule = {
       return askForFiles(involved, 'gc', { outage, cluster, hasUnknownPeers });
     };
     const { detail, check } = keptLeading ? {} : await excerptTexts(outage, line ?? lost, cluster);
-    const finding: Finding = {
+    const finding: OutageFinding = {
       certainty: 'possible',
       isSymptom: true,
       servers: [],

@@ -15,7 +15,7 @@ import { leaderDuring } from '../../../facts/state/roles/leaders.ts';
 import { fittingBugsText } from '../../bugs/fittingBugs.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../repeats.ts';
-import type { Finding } from '../../rule.ts';
+import type { OutageFinding } from '../../rule.ts';
 
 export const notJoined: ExcerptRule = {
   id: 'unknown/not-joined',
@@ -112,7 +112,8 @@ export const notJoined: ExcerptRule = {
 async function describeWithoutElection(
   outage: ServerOutage,
 ): Promise<
-  Pick<Finding, 'verbPhrase' | 'verbPhraseForAll' | 'evidence'> & Partial<Pick<Finding, 'fix' | 'label'>>
+  Pick<OutageFinding, 'verbPhrase' | 'verbPhraseForAll' | 'evidence'> &
+    Partial<Pick<OutageFinding, 'fix' | 'label'>>
 > {
   const { server, nextRole } = outage;
   const name = serverName(server);

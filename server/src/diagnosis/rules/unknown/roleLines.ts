@@ -11,7 +11,7 @@ import { NEAR_MS } from '../../../facts/state/outages/failures.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { statedOutages } from '../../../facts/state/outages/statedOutages.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
-import type { Finding, Rule } from '../../rule.ts';
+import type { OutageFinding, Rule } from '../../rule.ts';
 
 const FIX = 'Add the complete server logs and the GC logs for that time.';
 
@@ -52,7 +52,7 @@ export const statedRole: Rule = {
   },
 };
 
-function describeStepDown(line: Message, outage: ServerOutage, cluster: Cluster): Finding {
+function describeStepDown(line: Message, outage: ServerOutage, cluster: Cluster): OutageFinding {
   const verbPhrase = t('stepped down because it had too few followers');
   const finding = findingOf(outage, cluster, t('Leader stepped down'), verbPhrase);
   return {
@@ -69,7 +69,7 @@ function describeStepDown(line: Message, outage: ServerOutage, cluster: Cluster)
   };
 }
 
-function findingOf(outage: ServerOutage, cluster: Cluster, label: string, verbPhrase: string): Finding {
+function findingOf(outage: ServerOutage, cluster: Cluster, label: string, verbPhrase: string): OutageFinding {
   const { server, stated } = outage;
   const { servers } = cluster;
   const { uri = '', line } = stated?.begin ?? {};

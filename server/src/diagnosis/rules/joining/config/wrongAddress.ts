@@ -17,7 +17,7 @@ import { isFromLeader, joinLogOf, peerIdOf, persists, elapsedMs } from '../../..
 import { listenerOf, serverWithId } from '../../../../facts/peers/peers.ts';
 import { isSameNetwork } from '../../../../facts/peers/sightings.ts';
 import { settingsOf } from '../../../../facts/setup/settings.ts';
-import type { Finding, Rule } from '../../../rule.ts';
+import type { OutageFinding, Rule } from '../../../rule.ts';
 import { configEvidence, dialEvidence, lastLineEvidence, listenerEvidence } from '../findingParts.ts';
 import { natGuess } from '../nat.ts';
 
@@ -108,7 +108,10 @@ const isListedElsewhere = ({ server, peer }: Dial, { ip, port }: PeerAddress, cl
  * Detects swapped addresses. A vote is logged under the id whose address was dialed. A leader always votes
  * for itself, so its vote shows which server really answered.
  */
-async function findSwappedAddresses(outage: ServerOutage, cluster: Cluster): Promise<Finding | undefined> {
+async function findSwappedAddresses(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<OutageFinding | undefined> {
   const { server } = outage;
   const { votes } = await joinLogOf(outage, cluster);
   const mismatchedVotes = votes.filter(

@@ -7,7 +7,7 @@ import { fullText, isSuperseded, startErrors } from '../../../../facts/peers/joi
 import { missingTicketsAround } from '../../../../facts/sessions/logins.ts';
 import type { ServerOutage } from '../../../../facts/state/outages/outages.ts';
 import { exceptionTexts } from '../../../../zookeeper/exceptions/readException.ts';
-import type { Finding, Rule } from '../../../rule.ts';
+import type { OutageFinding, Rule } from '../../../rule.ts';
 import { checkKerberosLogin } from '../../clients/authReasons.ts';
 import { searchForError, statesAuthReason } from '../../exceptions/texts.ts';
 import { errorSentence, failedStartFields, handshakeVerbPhrase, lastLineEvidence } from '../findingParts.ts';
@@ -60,7 +60,7 @@ export const loginFailed: Rule = {
 };
 
 /** A running server that has lost its ticket falls back to a password, which FIPS mode refuses. */
-async function lostTicket(outage: ServerOutage): Promise<Finding | undefined> {
+async function lostTicket(outage: ServerOutage): Promise<OutageFinding | undefined> {
   const refusal = (await messagesOf(outage.server, ['password-sasl-refused'], outage)).findLast(
     ({ fields }) => fields['entity'] === 'QuorumLearner',
   );
