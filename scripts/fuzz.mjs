@@ -2,8 +2,8 @@ import { randomInt } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { bundleTests } from '../test/support/bundleTests.mjs';
-import { root } from '../test/support/testFiles.mjs';
+import { bundleTests } from '../test/runner/bundleTests.mjs';
+import { root } from '../test/runner/testFiles.mjs';
 import { fuzzGuided } from './fuzzGuided.mjs';
 
 const USAGE = `npm run fuzz -- [--minutes N] [--only WORDS] [--guided]

@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { bundleTests } from '../test/support/bundleTests.mjs';
-import { root } from '../test/support/testFiles.mjs';
+import { bundleTests } from '../test/runner/bundleTests.mjs';
+import { root } from '../test/runner/testFiles.mjs';
 
 /** The fuzzer's package. It is fetched on first use, because it is 30 MB and no test needs it. */
 const JAZZER = '@jazzer.js/core@4.0.0';

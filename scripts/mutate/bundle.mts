@@ -3,8 +3,8 @@ import { join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Metafile, Plugin } from 'esbuild';
 import { parseSync } from 'oxc-parser';
-import { bundleTests, withSourcePaths } from '../../test/support/bundleTests.mjs';
-import { root } from '../../test/support/testFiles.mjs';
+import { bundleTests, withSourcePaths } from '../../test/runner/bundleTests.mjs';
+import { root } from '../../test/runner/testFiles.mjs';
 
 const TEST_PROCESS = 'scripts/mutate/testProcess.mts';
 const TEST_API = join(import.meta.dirname, 'testApi.mts');

@@ -2,7 +2,7 @@ import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { TEST_ENVIRONMENT, V8_FLAGS } from '../../test/support/testProcesses.mjs';
+import { TEST_ENVIRONMENT, V8_FLAGS } from '../../test/runner/testProcesses.mjs';
 import type { Reply, Request } from './testProcess.mts';
 
 /** Tests leave folders and caches behind, so a process is replaced after this many requests. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { ClocksAnswer } from '../../server/src/protocol/clocks.ts';
 import { formatSpan } from '../../server/src/protocol/spans.ts';
-import { clocksOf, withZone, clockOf, assertSkew } from '../features/clocksHelpers.ts';
+import { clocksOf, withZone, clockOf, assertSkew } from '../features/clocks/clocksHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
 const CORPUS = dataPath('corpus/ensemble-a');

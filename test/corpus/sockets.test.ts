@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { after, describe, it } from 'node:test';
-import { editors, editor, plainSearch, goodbye, LEARNER_END } from '../features/socketsHelpers.ts';
+import { editors, editor, plainSearch, goodbye, LEARNER_END } from '../features/hover/socketsHelpers.ts';
 import { dataPath } from './dataFolder.ts';
 
 after(() => editors.forEach(({ client }) => client.dispose()));

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { allLogs } from '../../server/src/features/allLogs/allLogs.ts';
 import type { LogFilter } from '../../server/src/protocol/index.ts';
-import { snapshotIn } from '../features/merge/support.ts';
+import { snapshotIn } from '../features/allLogs/support.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { runCli } from '../support/terminal.ts';
 

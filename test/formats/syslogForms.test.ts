@@ -3,7 +3,7 @@ import { it } from 'node:test';
 import { allLogs } from '../../server/src/features/allLogs/allLogs.ts';
 import { genericLog } from '../../server/src/formats/timed/index.ts';
 import { readSyslogLine } from '../../server/src/log/syslogHeader.ts';
-import { snapshotIn } from '../features/merge/support.ts';
+import { snapshotIn } from '../features/allLogs/support.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { dialectOf, sectionOf } from '../support/section.ts';
 import { convertSyslog, SYSLOG_FORMS } from '../support/syslogForms.ts';

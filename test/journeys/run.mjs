@@ -5,7 +5,7 @@ import { parseArgs } from 'node:util';
 import { ensureChromium } from '../../scripts/editor/chromium.mjs';
 import { ensureVsCodeServer } from '../../scripts/editor/installServer.mjs';
 import { isServerSupported } from '../../scripts/editor/releases.mjs';
-import { reportAlone, withSetupFailures } from '../support/stageResult.mjs';
+import { reportAlone, withSetupFailures } from '../runner/stageResult.mjs';
 import { saveScreenshot } from './screenshots.mjs';
 import { Windows } from './windows.mjs';
 
@@ -20,7 +20,7 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
  * @param {boolean} [options.latest] in the newest VS Code instead of the oldest supported one
  * @param {string[]} [options.files] only these, as paths from the project root
  * @param {string} [options.only] runs only journeys whose file name contains this text
- * @returns {Promise<import('../support/stageResult.mjs').StageResult>}
+ * @returns {Promise<import('../runner/stageResult.mjs').StageResult>}
  */
 export function runJourneys(options = {}) {
   return withSetupFailures(() => runAll(options));

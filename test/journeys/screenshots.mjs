@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { artefacts } from '../support/testFiles.mjs';
+import { artefacts } from '../runner/testFiles.mjs';
 import { waitUntilStill } from './waitUntilStill.mjs';
 
 /** Taking a screenshot lets the window draw about this many frames. */

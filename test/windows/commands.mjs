@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { root } from '../support/testFiles.mjs';
+import { root } from '../runner/testFiles.mjs';
 
 /**
  * Command lines as they are typed on Windows. Linux gets slashes, and `LOGS`, `ZK` and `GC` in lower case.

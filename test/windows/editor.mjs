@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { LanguageServer } from '../../scripts/bench/languageServer.mjs';
-import { root } from '../support/testFiles.mjs';
+import { root } from '../runner/testFiles.mjs';
 
 /** 0-based lines of the leader's log. */
 const SESSION_LINE = 283;

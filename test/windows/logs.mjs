@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { tsImport } from 'tsx/esm/api';
-import { filesUnder } from '../support/filesUnder.mjs';
-import { root } from '../support/testFiles.mjs';
+import { filesUnder } from '../runner/filesUnder.mjs';
+import { root } from '../runner/testFiles.mjs';
 
 /** Enough lines for a log to be read in threads, and to be extracted to a temporary file. */
 const PADDING_LINES = 130_000;

@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { buildSync } from 'esbuild';
-import { root } from '../support/testFiles.mjs';
+import { root } from '../runner/testFiles.mjs';
 import { writeLogs } from './logs.mjs';
 import { missingPrograms, Wine } from './wine.mjs';
 

@@ -1,7 +1,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { root } from '../support/testFiles.mjs';
+import { root } from '../runner/testFiles.mjs';
 
 const NODE_FOLDER = path.join(root, '.vscode-test', 'windows-node');
 const WINDOWS_NODE = path.resolve(process.env.WINDOWS_NODE ?? path.join(NODE_FOLDER, 'node.exe'));

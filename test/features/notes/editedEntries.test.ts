@@ -11,7 +11,7 @@ import { uriOfFile } from '../../../server/src/files/fileUris.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { listCases, withRecording } from '../../support/recordings.ts';
 import { runCli } from '../../support/terminal.ts';
-import { snapshotIn } from '../merge/support.ts';
+import { snapshotIn } from '../allLogs/support.ts';
 
 const FENCE = '```';
 const COMMENT = 'It began here';

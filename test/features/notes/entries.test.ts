@@ -6,10 +6,10 @@ import { entriesIn } from '../../../server/src/features/notes/entries.ts';
 import { newEntries } from '../../../server/src/features/notes/newEntries.ts';
 import { notedLines } from '../../../server/src/features/notes/notedLines.ts';
 import { appendToNotes } from '../../../server/src/files/notes.ts';
-import { snapshotIn } from '../merge/support.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { tarball } from '../../support/tarball.ts';
 import { runCli } from '../../support/terminal.ts';
+import { snapshotIn } from '../allLogs/support.ts';
 
 const FENCE = '```';
 const logLine = (second: number, message = `Step ${second}`): string =>

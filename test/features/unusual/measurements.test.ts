@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { findUnusual } from '../../../server/src/features/unusual/unusual.ts';
 import type { Unusual } from '../../../server/src/protocol/unusual.ts';
-import { snapshotIn } from '../merge/support.ts';
 import { captureOf } from '../../support/captureFile.ts';
 import type { AnyFiles } from '../../support/diagnosis.ts';
 import { tcpmonLine } from '../../support/lines.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { timeAt } from '../../support/recurringDropouts.ts';
+import { snapshotIn } from '../allLogs/support.ts';
 
 const unusualIn = async (files: AnyFiles): Promise<Unusual> =>
   findUnusual(await snapshotIn(new LogFolder(files)), { findings: [] });

@@ -4,9 +4,9 @@ import { countLogs } from '../../../server/src/features/unusual/countLogs.ts';
 import { findUnusual } from '../../../server/src/features/unusual/unusual.ts';
 import { runPass } from '../../../server/src/files/passResults.ts';
 import { PERIOD_BUDGET } from '../../../server/src/log/templates/table.ts';
-import { snapshotIn } from '../merge/support.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { randomFrom, wordFrom } from '../../support/noisyLogs.mjs';
+import { snapshotIn } from '../allLogs/support.ts';
 
 const FILES = 33;
 const LINES_PER_FILE = 1_100;

@@ -9,7 +9,7 @@ import { ensemble, type Files } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { dropsOut, logsWith, syslog } from '../../support/recurringDropouts.ts';
 import { transactionLog } from '../../support/transactionLog.ts';
-import { snapshotIn } from '../merge/support.ts';
+import { snapshotIn } from '../allLogs/support.ts';
 
 /** Lists the incidents before and after Unusual has built the tables of all logs. */
 async function aroundUnusual(folder: { readonly path: string }): Promise<[IncidentsAnswer, IncidentsAnswer]> {

@@ -12,7 +12,7 @@ import { LogFolder } from '../../support/logFolder.ts';
 import { noisyApplication, noisyLogs, randomFrom, wordFrom } from '../../support/noisyLogs.mjs';
 import { filesOfRun, RECORDED_RUNS, snapshotOf } from '../../support/recordedRuns.ts';
 import { unknownCauseLogs } from '../../support/unknownCause.mjs';
-import { snapshotIn } from '../merge/support.ts';
+import { snapshotIn } from '../allLogs/support.ts';
 
 /** Writes a log that warns and fails at several steady rates, from ten minutes before a span until after it. */
 function steadyWarnings({ from, to }: Span, seed: number): string {

@@ -10,7 +10,7 @@ import {
 } from '../../../server/src/facts/routine/tablePart.ts';
 import { allDatedLogs } from '../../../server/src/features/allLogs/sources.ts';
 import { LogFolder } from '../../support/logFolder.ts';
-import { snapshotIn } from '../merge/support.ts';
+import { snapshotIn } from '../allLogs/support.ts';
 
 const START = Date.UTC(2026, 2, 2, 10);
 const after = (seconds: number): number => START + 1_000 * seconds;

@@ -7,10 +7,9 @@ import { findUnusual } from '../../../server/src/features/unusual/unusual.ts';
 import { rowsAndTroubles } from '../../../server/src/features/unusual/unusualBlocks.ts';
 import { PERIOD_BUDGET, TableBuilder, type TemplateTable } from '../../../server/src/log/templates/table.ts';
 import { templateTable } from '../../../server/src/passes/templateTable.ts';
-import { chunksOf, eachRecord } from '../../../server/src/reading/records/eachRecord.ts';
 import { type AskAnswer, requests } from '../../../server/src/protocol/index.ts';
 import type { Unusual, UnusualRow } from '../../../server/src/protocol/unusual.ts';
-import { snapshotIn } from '../merge/support.ts';
+import { chunksOf, eachRecord } from '../../../server/src/reading/records/eachRecord.ts';
 import {
   FIRST_SESSION,
   javaConnects,
@@ -20,6 +19,7 @@ import {
 } from '../../support/clientLogs.ts';
 import { type AnyFiles, ensemble, type Files, follows, serverLog, starts } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
+import { connectClient } from '../../support/lspClient.ts';
 import {
   noisyApplication,
   noisyLogs,
@@ -30,9 +30,9 @@ import {
   wordFrom,
 } from '../../support/noisyLogs.mjs';
 import { syslog, timeAt } from '../../support/recurringDropouts.ts';
-import { connectClient } from '../../support/lspClient.ts';
 import { runCli } from '../../support/terminal.ts';
 import { unknownCauseLogs } from '../../support/unknownCause.mjs';
+import { snapshotIn } from '../allLogs/support.ts';
 
 const NO_FINDINGS = { findings: [] };
 
