@@ -11,7 +11,7 @@ import type { Services } from '../services.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
 import { undoOwnSplit } from '../views/otherLogsGroup.ts';
 import { findingsOfTarget } from '../views/page/subjects.ts';
-import { type RangeActions, TimelinePanel } from '../views/timeline/panel.ts';
+import { type RangeActions, TimelinePanel, type TimelineState } from '../views/timeline/panel.ts';
 import type { TimelineTarget } from '../webview/messages.ts';
 import { showAllLogs } from './allLogs.ts';
 import { correlateAndPick } from './correlate.ts';
@@ -58,9 +58,9 @@ function openPanel(
 export function restoreTimeline(
   services: Services,
   panel: vscode.WebviewPanel,
-  saved?: EnsembleChoice,
+  saved: TimelineState = {},
 ): void {
-  TimelinePanel.restore(services, rangeActions(services), panel, { ensemble: saved?.ensemble });
+  TimelinePanel.restore(services, rangeActions(services), panel, saved);
 }
 
 const rangeActions = (services: Services): RangeActions => ({

@@ -1,6 +1,6 @@
 import { config } from '@vscode/l10n';
 import { t } from '#translate';
-import { type Chart, visibleText } from '#protocol';
+import { type Chart, type ChartedMessage, visibleText } from '#protocol';
 import { chartName } from './chartTexts.ts';
 import { listenToInput } from './input.ts';
 import type { TimelineTarget, ToExtension, ToPage } from './messages.ts';
@@ -9,14 +9,18 @@ import { showPointerTooltip } from './mouse.ts';
 import { elementById } from './elements.ts';
 import { type SavedState, TimelinePage } from './page.ts';
 
+/** What VS Code keeps over a reload. The extension reads the messages that have lanes. */
+type KeptState = SavedState & { readonly messages?: readonly ChartedMessage[] };
+
 interface WebviewApi {
   postMessage(message: ToExtension): void;
-  getState(): SavedState | undefined;
-  setState(state: SavedState): void;
+  getState(): KeptState | undefined;
+  setState(state: KeptState): void;
 }
 declare function acquireVsCodeApi(): WebviewApi;
 
 const vscodeApi = acquireVsCodeApi();
+const keep = (changes: KeptState): void => vscodeApi.setState({ ...vscodeApi.getState(), ...changes });
 let page: TimelinePage | undefined;
 /** The target to show once the timeline has loaded. */
 let pendingTarget: TimelineTarget | undefined;
@@ -29,6 +33,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
     case 'charts':
       page?.showCharts(data.charts);
       listMessages(data.charts);
+      keep({ messages: data.messages });
       return;
     case 'behind':
       elementById('renew').textContent = data.text;
@@ -54,7 +59,7 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
           model,
           saved.ensemble === model.ensembles?.shown ? saved : {},
           (message) => vscodeApi.postMessage(message),
-          (state) => vscodeApi.setState(state),
+          keep,
         );
       elementById('span').textContent = t(
         '{0} {1} to {2} · {3}',

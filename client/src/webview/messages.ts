@@ -1,4 +1,12 @@
-import type { Chart, ChosenEnsemble, LineLocation, PageTarget, Timeline, TimelineLine } from '#protocol';
+import type {
+  Chart,
+  ChartedMessage,
+  ChosenEnsemble,
+  LineLocation,
+  PageTarget,
+  Timeline,
+  TimelineLine,
+} from '#protocol';
 import type { TimeSpan } from './span.ts';
 
 /** An instant on one server, with the pointer's tolerance in ms. */
@@ -32,7 +40,11 @@ export type ToExtension =
 /** Messages from the extension to the page. */
 export type ToPage =
   | { readonly type: 'timeline'; readonly timeline: (Timeline & ChosenEnsemble) | null }
-  | { readonly type: 'charts'; readonly charts: readonly Chart[] }
+  | {
+      readonly type: 'charts';
+      readonly charts: readonly Chart[];
+      readonly messages: readonly ChartedMessage[];
+    }
   | { readonly type: 'notes'; readonly notes: readonly TimelineNote[] }
   /** Says up to when the logs were read. Empty if they have not changed since. */
   | { readonly type: 'behind'; readonly text: string }

@@ -37,6 +37,9 @@ export interface RangeActions {
   report(from: number, to: number): Promise<void>;
 }
 
+/** What the page saved before a reload. */
+export type TimelineState = EnsembleChoice & { readonly messages?: readonly ChartedMessage[] };
+
 export const TIMELINE_VIEW_TYPE = 'logLens.timeline';
 
 const MAX_MESSAGES = 4;
@@ -72,11 +75,12 @@ export class TimelinePanel {
     services: Services,
     actions: RangeActions,
     panel: vscode.WebviewPanel,
-    choice: EnsembleChoice,
+    { ensemble, messages = [] }: TimelineState,
   ): void {
     if (TimelinePanel.#instance) return void panel.dispose();
     TimelinePanel.#instance = new TimelinePanel(services, actions, panel);
-    TimelinePanel.#instance.#choice = choice;
+    TimelinePanel.#instance.#choice = { ensemble };
+    TimelinePanel.#instance.#messages = messages;
   }
 
   readonly #services: Services;
@@ -242,7 +246,8 @@ export class TimelinePanel {
     const { token } = this.#closed;
     const show = (charts: readonly Chart[]): void => {
       const isLatest = ensemble === this.#shownEnsemble && progressToken === this.#latestChartsToken;
-      if (isLatest && !token.isCancellationRequested) this.#post({ type: 'charts', charts });
+      if (isLatest && !token.isCancellationRequested)
+        this.#post({ type: 'charts', charts, messages: this.#messages });
     };
     const partial: (Chart | null)[] = [];
     const received = (): Chart[] => partial.flatMap((chart) => chart ?? []);
