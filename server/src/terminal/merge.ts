@@ -212,7 +212,8 @@ function textWriter(
     const end = flood && formatMoment(instant(flood.until), zone).slice(0, 19);
     const until = end && t('until {0}', end.replace(moment.slice(0, 11), ''));
     const firstLine = `${moment}  ${name}:${toDocumentLine(log, line) + 1}  ${level.padEnd(5)}  ${floodPrefix(flood, until)}${message}`;
-    const below = hasOnlyMessage ? [] : lines.slice(1);
+    // In a shared file, the lines of other logs are blank.
+    const below = hasOnlyMessage ? [] : lines.slice(1).filter((line) => line !== '' || !source.log.isOwn);
     const rest = below.map((continuation) => `    ${visibleText(continuation)}\n`);
     const serverCountText = serverCount > 1 ? ` (${t('on {0} servers', serverCount)})` : '';
     return `${followsGap ? '--\n' : ''}${visibleText(firstLine).trimEnd()}${serverCountText}\n${rest.join('')}`;

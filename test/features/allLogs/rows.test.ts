@@ -188,6 +188,24 @@ describe('a search', () => {
     assert.match(text, /Matches without a date: 1, in zk-1.zookeeper\.out\./);
   });
 
+  it("searches above a log's first record in a shared file, and not in the records of the others", async () => {
+    const record = (id: number, message: string): string =>
+      `zoo${id}-1  | 2026-03-02 10:00:0${id},000 [myid:${id}] - INFO  [main:QuorumPeerMain@152] - ${message}`;
+    const lines = [
+      record(1, 'Starting quorum peer, myid=1'),
+      'zoo2-1  | Using config: /conf/zoo.cfg',
+      'zoo1-1  | \twith a second line',
+      record(2, 'Starting quorum peer, myid=2'),
+      ...[1, 2, 1, 2].map((id) => record(id, 'Purge task is not scheduled.')),
+    ];
+    const { path: cwd } = new LogFolder({ 'compose.log': `${lines.join('\n')}\n` });
+    const found = await runCli(['merge', '.', '--grep', 'Using config'], { cwd });
+    assert.match(found.err, /compose\.log:2: zoo2-1 +\| Using config/);
+    assert.equal(found.out, '');
+    const all = await runCli(['merge', '.'], { cwd });
+    assert.match(all.out, /myid=1\n.*with a second line\n/);
+  });
+
   it('lists matches without a date, and names the files that it cannot search', async () => {
     const logs = ensemble();
     const { rows, undated, notes } = await search(

@@ -70,13 +70,18 @@ export async function* filteredRecords(
     { from: start, to },
   );
   for await (const batch of batches) {
-    const kept = await filter.keep(
-      source,
-      batch.filter(({ record }) => record.stamp >= from && record.endLine >= fromLine),
-    );
+    const wanted = batch.filter(({ record }) => record.stamp >= from && record.endLine >= fromLine);
+    const own = source.log.isOwn
+      ? wanted.map((each) => ({ ...each, lines: ownLines(each.lines, source.log) }))
+      : wanted;
+    const kept = await filter.keep(source, own);
     if (kept.length > 0) yield kept;
   }
 }
+
+/** Blanks the lines that other logs in the same file wrote between those of a log. */
+export const ownLines = (lines: readonly string[], { isOwn }: LogFile): string[] =>
+  lines.map((line) => (isOwn?.(line) === false ? '' : line));
 
 /** Returns a time from which reading passes the last samples before `from`, even across a gap. */
 export const leadIn = ({ max }: TimeIndex, from: Stamp): Stamp =>

@@ -10,6 +10,7 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { shortList } from '../../workspace/skippedFiles.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
+import { ownLines } from './filteredRecords.ts';
 import { asWrittenNotes, type RecordFilter } from './recordFilter.ts';
 import { shownText } from './rowText.ts';
 import type { MergeSource } from './sources.ts';
@@ -91,14 +92,16 @@ function undatedTexts(
   for (const uri of [...snapshot.notes, ...(snapshot.ensembleIfBuilt?.roster.copies.keys() ?? [])])
     texts.delete(uri);
   for (const source of sources) {
-    const { uri, decoded, isOwn, quoted } = source.log;
+    const { uri, decoded, quoted } = source.log;
     for (const covered of [uri, uri.replace(/#.*/, '')]) texts.delete(covered);
-    if (filter.admitsUndated && !decoded && !isOwn && !quoted) texts.set(uri, () => beforeFirstDate(source));
+    if (filter.admitsUndated && !decoded && !quoted) texts.set(uri, () => beforeFirstDate(source));
   }
   return texts;
 }
 
+/** Reads the lines above a log's first record. Those of other logs in the same file are left blank. */
 async function beforeFirstDate({ log, timeIndex }: MergeSource): Promise<Uint8Array> {
   const { bytes, starts, stamps } = await log.read((file) => readBlock(file, log.dialect, timeIndex, 0));
-  return bytes.subarray(0, starts[stamps.findIndex(Number.isFinite)]);
+  const above = bytes.subarray(0, starts[stamps.findIndex(Number.isFinite)]);
+  return log.isOwn ? Buffer.from(ownLines(decodeText(above).split('\n'), log).join('\n')) : above;
 }
