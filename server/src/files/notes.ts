@@ -1,8 +1,6 @@
-import { isUtf8 } from 'node:buffer';
 import { access, appendFile, constants, readFile, stat } from 'node:fs/promises';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { analyse } from 'chardet';
 import { t } from '#translate';
 import { cached } from '../log/cached.ts';
 import { plainText } from '../log/copiedText.ts';
@@ -10,7 +8,7 @@ import { parseBundleUri } from '../protocol/documentUris.ts';
 import type { NotesFormat } from '../protocol/notes.ts';
 import { mapConcurrently } from '../reading/promises.ts';
 import { decodeText, readText, readTextHead } from '../reading/text/decodeText.ts';
-import { utf16In } from '../reading/text/encodings.ts';
+import { certainEncodingOf } from '../reading/text/encodings.ts';
 import type { Bundles } from './archives/bundles.ts';
 import { isNote } from './discover.ts';
 import type { Unusable } from './logFile.ts';
@@ -82,7 +80,8 @@ export async function formatOfNotes(uri: string): Promise<NotesFormat> {
     () => false,
     () => true,
   );
-  const encoding = certainEncodingOf(bytes);
+  // An addition in a wrongly guessed code page would damage the notes.
+  const encoding = certainEncodingOf(bytes)?.toLowerCase();
   return {
     encoding,
     base64: stats && bytes.toString('base64'),
@@ -90,13 +89,6 @@ export async function formatOfNotes(uri: string): Promise<NotesFormat> {
     // Root may write to any file, also to one that its owner has protected.
     isReadOnly: stats !== undefined && (isDenied || (stats.mode & WRITE_PERMISSIONS) === 0),
   };
-}
-
-/** An addition in a wrongly guessed code page would damage the notes, so only a certain one counts. */
-function certainEncodingOf(bytes: Uint8Array): string | undefined {
-  const unicode = utf16In(bytes) ?? (isUtf8(bytes) ? 'UTF-8' : undefined);
-  const name = unicode ?? analyse(bytes).find(({ confidence }) => confidence === 100)?.name;
-  return name?.toLowerCase();
 }
 
 /** Appends to notes, or creates them. Rejects with an I/O error, and for any other file: logs are never written. */

@@ -1,24 +1,33 @@
 import { isUtf8 } from 'node:buffer';
-import { detect } from 'chardet';
+import { analyse, detect } from 'chardet';
 import { LF, SPACE } from '../../log/ascii.ts';
 
 /** How many bytes decide a text's encoding. */
 export const ENCODING_SAMPLE_BYTES = 1024;
+
+/** chardet examines no more than this for UTF-16. */
+const UTF16_SAMPLE_BYTES = 32;
 
 /** The encodings that chardet knows and TextDecoder does not. */
 const UNSUPPORTED = /^(?:UTF-32|ISO-2022-[KC])/;
 
 /** Names the encoding of a sample. It is repeated, because chardet needs more than a few characters. */
 export function encodingOf(sample: Uint8Array): string {
-  if (isUtf8(sample) && !sample.includes(0)) return 'UTF-8';
+  if (isUtf8(sample)) return 'UTF-8';
   const name = detect(Buffer.alloc(ENCODING_SAMPLE_BYTES, sample));
   return name === null || UNSUPPORTED.test(name) ? 'UTF-8' : name;
 }
 
+/** Names an encoding only if chardet is certain. It guesses one for any bytes, also for those of a binary file. */
+export function certainEncodingOf(bytes: Uint8Array): string | undefined {
+  if (isUtf8(bytes) && !bytes.includes(0)) return 'UTF-8';
+  return analyse(bytes).find(({ confidence, name }) => confidence === 100 && !UNSUPPORTED.test(name))?.name;
+}
+
 /** Returns the byte order of a text in UTF-16, which must be converted before it is split into lines. */
 export function utf16In(head: Uint8Array): string | undefined {
-  const start = head.subarray(0, ENCODING_SAMPLE_BYTES);
-  const encoding = start.includes(0) ? encodingOf(start) : undefined;
+  const start = head.subarray(0, UTF16_SAMPLE_BYTES);
+  const encoding = certainEncodingOf(start);
   return encoding?.startsWith('UTF-16') ? encoding : undefined;
 }
 
