@@ -150,9 +150,12 @@ export async function withOtherClients<
   const expired = others.filter(({ outcome }) => outcome === 'expired');
   const disconnected = others.filter(({ outcome }) => outcome !== 'expired');
   const lines = await readEvidence(others.slice(0, MAX_QUOTED).map(lossEvidence), cluster, {});
-  const losses = asStatements(
+  const sessions = asStatements(
     'impact',
     expired.length > 0 && t('{0} also lost a session.', namesOf(expired)),
+  );
+  const connections = asStatements(
+    'impact',
     disconnected.length > 0 && t('{0} also lost a connection.', namesOf(disconnected)),
   );
   const isAlike = new Set(occasion.map(({ outcome }) => outcome === 'expired')).size === 1;
@@ -161,7 +164,8 @@ export async function withOtherClients<
     ...titleFrom(cause.plainLabel ?? cause.label, namesOf(occasion), cause.label),
     ...describedBy([
       ...described.statements,
-      ...(namesAll && isAlike ? asRedundant(losses) : losses),
+      ...(namesAll && isAlike ? asRedundant(sessions) : sessions),
+      ...(namesAll ? asRedundant(connections) : connections),
       ...asStatements('detail', isSame && t('The other clients had the same cause.')),
     ]),
     clients: clientsOfLosses(occasion),

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { findListener } from '../../../../advice/inspect.ts';
 import { checkServing } from '../../../../advice/restart.ts';
-import type { Cluster } from '../../../../facts/cluster.ts';
+import type { Cluster, Server } from '../../../../facts/cluster.ts';
 import { messagesSinceLastJoin } from '../../../../facts/excerpts/shortExcerpts.ts';
 import { ALL_TIME, type Message, messagesOf } from '../../../../facts/messages/messages.ts';
 import { thrownBy } from '../../../../facts/messages/stackTrace.ts';
@@ -17,7 +17,8 @@ import {
 } from '../../../../facts/peers/joinLog.ts';
 import { isRunning } from '../../../../facts/peers/peers.ts';
 import { MAX_NORMAL_STARTUP_MS } from '../../../../facts/state/outages/statedOutages.ts';
-import { periodsInRole } from '../../../../facts/state/roles/periods.ts';
+import { periodBegunBy, periodsInRole } from '../../../../facts/state/roles/periods.ts';
+import type { Instant } from '../../../../log/instant.ts';
 import { NETWORK_FAILURES } from '../../../../zookeeper/exceptions/networkFailures.ts';
 import type { ExcerptRule } from '../../../excerptRule.ts';
 import { problemFields, messageGroupOf } from '../../../repeats.ts';
@@ -131,14 +132,11 @@ async function withoutThoseBeforeJoin(dials: readonly Message[], { servers }: Cl
     const joined = joinedAt.get(myid);
     return joined !== undefined && joined >= at;
   };
+  const isStartingAt = (peer: Server, at: Instant): boolean =>
+    periodBegunBy(peer, at)?.role === 'starting' ||
+    periodsInRole(peer, 'starting').some(({ from }) => at <= from && from - at <= MAX_NORMAL_STARTUP_MS);
   const wasStarting = (dial: Message): boolean =>
-    servers.some(
-      (peer) =>
-        peer.myid === peerIdOf(dial) &&
-        periodsInRole(peer, 'starting').some(
-          ({ from, to }) => from - MAX_NORMAL_STARTUP_MS <= dial.at && dial.at <= to,
-        ),
-    );
+    servers.some((peer) => peer.myid === peerIdOf(dial) && isStartingAt(peer, dial.at));
   return dials.filter(
     (dial) =>
       !joinsFrom(dial.server.myid, dial.at) && !joinsFrom(peerIdOf(dial), dial.at) && !wasStarting(dial),
