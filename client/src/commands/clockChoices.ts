@@ -16,9 +16,9 @@ import { type LogSettings, omitKeys, serverSettingsKeys, type SettingsChange } f
 export interface ClockChoice extends vscode.QuickPickItem {
   /**
    * Returns the settings to change and the message to show, or undefined if the user cancels. Absent on a
-   * heading.
+   * heading. `typed` is what the user typed to find it.
    */
-  readonly apply?: () => Promise<SettingsChange | undefined>;
+  readonly apply?: (typed: string) => Promise<SettingsChange | undefined>;
 }
 
 /**
@@ -115,8 +115,9 @@ function offsetToSet({ skew }: NodeClock): number | undefined {
 export const offsetChoice = (files: ChosenFiles, { clockOffsets }: LogSettings): ClockChoice => ({
   label: `$(clock) ${t('Enter a clock offset…')}`,
   description: t('for example +3.2s (ahead) or -47.5s (behind)'),
-  apply: async () => {
+  apply: async (typed) => {
     const text = await vscode.window.showInputBox({
+      value: offsetIn(typed),
       title: t('How far is the clock of {0} ahead of the true time?', files.name),
       placeHolder: '+3.2s',
       validateInput: (entered) =>
@@ -188,20 +189,24 @@ export function zoneChoices(
     {
       label: `$(edit) ${t('Enter a UTC offset…')}`,
       description: t('for example +08:00'),
-      apply: async () => {
+      apply: async (typed) => {
         const offset = await vscode.window.showInputBox({
+          value: offsetIn(typed),
           title: t('UTC offset of {0}', files.name),
           placeHolder: '+08:00',
           validateInput: (text) =>
             isUtcOffset(text) ? undefined : t('Enter an offset such as +08:00 or -05:00.'),
         });
-        return offset === undefined ? undefined : zoneChoice(offset).apply?.();
+        return offset === undefined ? undefined : zoneChange(files, offset, zones);
       },
     },
     { label: '', kind: vscode.QuickPickItemKind.Separator },
     ...Intl.supportedValuesOf('timeZone').map(zoneChoice),
   ];
 }
+
+/** Keeps an offset that the user has already typed into the list. */
+const offsetIn = (typed: string): string => (/^[+-]?\d/.test(typed) ? typed : '');
 
 function isUtcOffset(text: string): boolean {
   const match = /^[+-](\d\d):([0-5]\d)$/.exec(text);

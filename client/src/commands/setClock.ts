@@ -17,8 +17,8 @@ export async function setClock(services: Services, argument: FilesArgument): Pro
   if (!files) return;
   if (isSelection(argument) && argument.zone !== undefined)
     return changeLogSettings(services, zoneChange(files, argument.zone, logSettings().zones));
-  const choice = await pickChoice(services, files, await findWrittenOffset(services, files));
-  const change = await choice?.apply?.();
+  const picked = await pickChoice(services, files, await findWrittenOffset(services, files));
+  const change = await picked?.choice.apply?.(picked.typed);
   if (change) await changeLogSettings(services, change);
 }
 
@@ -38,7 +38,7 @@ async function pickChoice(
   services: Services,
   files: ChosenFiles,
   writtenOffset: string | undefined,
-): Promise<ClockChoice | undefined> {
+): Promise<{ choice: ClockChoice; typed: string } | undefined> {
   const settings = logSettings();
   const zonesFor = (listed: readonly ListedFile[]): ClockChoice[] =>
     writtenOffset === undefined
@@ -76,10 +76,10 @@ async function pickChoice(
       ),
   );
   try {
-    return await new Promise<ClockChoice | undefined>((resolve) => {
+    return await new Promise((resolve) => {
       pick.onDidAccept(() => {
         const [active] = pick.activeItems;
-        if (active?.apply) resolve(active);
+        if (active?.apply) resolve({ choice: active, typed: pick.value });
       });
       pick.onDidHide(() => resolve(undefined));
       pick.show();

@@ -245,7 +245,8 @@ async function toDated(
     clock.zone.reason,
     ...(log.dialect.isYearless ? [yearReason(local, others.length > 0)] : []),
   ];
-  const dated = withYears({ ...clock, zone: { ...clock.zone, reason: reasons.join(t('; ')) } }, years);
+  const zone = { ...clock.zone, reason: reasons.join(t('; ')) };
+  const dated = withYears({ brief: clock.zone.reason, ...clock, zone }, years);
   // Only the start of a compressed file may have been sampled.
   if (
     !log.compressed?.isUnpacked() &&
