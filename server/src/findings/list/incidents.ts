@@ -18,7 +18,7 @@ import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
 import { withClientImpact } from '../clients/clientImpact.ts';
 import { mostCommonZone } from '../clusterHistory.ts';
 import { withPlannedRestarts } from '../plannedRestarts.ts';
-import { findChanges, withChangeEffects as judgeChanges } from '../recurring/changes.ts';
+import { findChanges, withChangeEffects } from '../recurring/changes.ts';
 import { findRecurrences, withComparisons } from '../recurring/recurrences.ts';
 import { withRuledOut } from '../recurring/ruledOut.ts';
 import { summarise } from '../summary.ts';
@@ -128,7 +128,7 @@ async function incidentsOfEnsemble(
     control,
   );
   const { recurrences } = recurring;
-  const changes = judgeChanges(
+  const changes = withChangeEffects(
     foundChanges,
     { incidents: described, recurrences, isTruncated: totalOutages !== undefined },
     cluster,
