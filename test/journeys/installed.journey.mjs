@@ -77,7 +77,7 @@ async function checkExtensionPage(workbench) {
   assert.doesNotMatch(await workbench.webview().locator('body').innerText(), /npm/);
   await workbench.screenshot('extension-page');
   await page.locator('.extension-editor .navbar .action-label', { hasText: 'Changelog' }).click();
-  await assertTabShows('1.8.0');
+  await assertTabShows('1.9.0');
   await workbench.runCommand('Close All Editors');
 }
 
