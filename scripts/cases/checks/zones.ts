@@ -4,7 +4,7 @@ import type { Product } from '../product.ts';
 import type { FailedCheck } from '../truth.ts';
 
 /** The sets whose cases are also read in other time zones. */
-export const SETS_WITH_ALL_ZONES = ['curator-only', 'misread', 'reports'];
+export const SETS_WITH_ALL_ZONES = ['curator-only', 'misread', 'reduced', 'reports'];
 
 const OTHER_ZONES = ['Asia/Shanghai', 'America/Chicago'];
 /** The notes that say that two logs could not be tied together. */

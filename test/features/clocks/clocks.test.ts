@@ -119,13 +119,28 @@ describe('the time zone of a log next to a tcpmon export', () => {
     assert.equal(zone?.name, '+08:00');
     assert.match(
       zone.reason,
-      /^a disconnect seen in both this log and the server's tcpmon export (?:indicates|confirms) \+08:00$/,
+      /^a disconnect seen in both this log and the server's TCP data confirms \+08:00$/,
     );
     assert.equal(
       await measuredZone(exported, withZone('+08:00')),
       undefined,
       'a configured time zone is not measured',
     );
+  });
+
+  it("replaces this machine's time zone", async () => {
+    const exported = tcpmonUntil(SOCKET_GONE_AT, 41168) + tcpmonUntil(SOCKET_GONE_AT + 30, 40000);
+    const answer = await clocksOf(
+      { 'node-9/zookeeper.log': log, 'node-9/tcpmon.txt': exported },
+      { 'node-9': {} },
+    );
+    const { zone } = clockOf(answer, 'node-9').logs.find(({ uri }) => uri.endsWith('.log')) ?? assert.fail();
+    assert.deepEqual([zone.name, zone.assumed], ['+08:00', true]);
+  });
+
+  it('is not inferred from a connection that is last seen just before the data ends', async () => {
+    const lastSample = tcpmonLine(SOCKET_GONE_AT + 1).replaceAll('41168', '40000');
+    assert.equal(await measuredZone(tcpmonUntil(SOCKET_GONE_AT, 41168) + lastSample), undefined);
   });
 
   it('is not inferred if the export ends at that time or the connection continues', async () => {

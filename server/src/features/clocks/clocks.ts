@@ -16,7 +16,8 @@ import {
 import { chooseReference } from '../../workspace/clocks/skew/reference.ts';
 import type { Skews } from '../../workspace/clocks/skew/skews.ts';
 import { clockStepText, messageText, skewText } from '../../workspace/clocks/skew/skewTexts.ts';
-import { zoneByMessages, zoneBySockets } from '../../workspace/clocks/zoneEvidence.ts';
+import { zoneByMessages } from '../../workspace/clocks/zoneByMessages.ts';
+import { zoneBySockets } from '../../workspace/clocks/zoneBySockets.ts';
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -105,7 +106,7 @@ export async function measureClocks(
   const nodes: NodeClock[] = [];
   for (const member of ensemble.members.filter(({ node }) => node.logs.length > 0)) {
     const measuredZone =
-      zoneByMessages(member, clocks, measured) ?? (await zoneBySockets(member, clocks, control));
+      zoneByMessages(member, clocks, measured) ?? (await zoneBySockets(member.node.logs, clocks, control));
     const node = nodeClock(member, clocks, measured, measuredZone);
     const { error } = ensemble.clocks.get(serverLogUriOf(member)) ?? {};
     nodes.push({

@@ -12,7 +12,7 @@ import type { DatedLog } from './datedLogs.ts';
 import { measureSkews, nameOfReference, type NodeSkews } from './skew/measureSkews.ts';
 import { isClockWrong, skewText } from './skew/skewTexts.ts';
 import { knownStepsBack } from './stepsBack.ts';
-import { zoneByMessages } from './zoneEvidence.ts';
+import { zoneByMessages } from './zoneByMessages.ts';
 
 /** The measured error of a log's clock, with the time zone and offset in use at the time. */
 interface ClockNote {

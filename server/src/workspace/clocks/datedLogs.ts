@@ -5,10 +5,10 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import { dateLogs } from '../dating/dating.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
 import type { Settings } from '../settings.ts';
+import { withMachineZoneChecked } from './machineZone.ts';
 import { withMacOffsetsAssumed } from './macOffsets.ts';
 import { withoutUnseenChanges, withSeasons } from './seasons.ts';
 import { clockOfUnfolded, resolveRepeatedHours } from './unfold.ts';
-import { withZoneByStarts } from './zoneByStarts.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
 
@@ -112,7 +112,7 @@ export async function findZones(
 ): Promise<ReadonlyMap<string, Clock>> {
   const clocks = await withZonesByTransactions(
     logs,
-    await withZoneByStarts(logs, await clocksOf(logs, settings, servers, otherLogs)),
+    await withMachineZoneChecked(logs, await clocksOf(logs, settings, servers, otherLogs), control),
     control,
   );
   const checked = await withoutUnseenChanges(logs, await withMacOffsetsAssumed(logs, clocks), control);

@@ -4,7 +4,6 @@ import type { Dialect } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { findText } from '../../reading/search/findText.ts';
 import { type ByteSource, yieldingSource } from '../../reading/source/byteSource.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
 
 /** How many bytes are read after a socket's last record, to check that the log continues. */
 const LOOKAHEAD_BYTES = 256 << 10;
@@ -15,34 +14,28 @@ const MAX_LINE_BYTES = 8 << 10;
 /**
  * Finds the last timestamp at which a log names each address, such as `10.255.0.141:41168`. An address is
  * included only if a later record follows within `continuesWithinMs`. That shows that the socket closed,
- * rather than that the log ended. Rejects with an I/O error or the signal's reason.
+ * rather than that the log ended. Rejects with an I/O error.
  */
 export async function lastSeen(
   log: LogFile,
   addresses: readonly string[],
   continuesWithinMs: number,
-  control?: TaskControl,
 ): Promise<Map<string, Stamp>> {
   const lastStamps = new Map<string, Stamp>();
   if (addresses.length === 0) return lastStamps;
   const needles = addresses.map((address) => encoder.encode(address));
   await log.read(async (source) => {
     const offsets = addresses.map((): number[] => []);
-    await findText(
-      yieldingSource(source),
-      needles,
-      (hits) => {
-        for (const { needles: matched, offset } of hits) {
-          for (const needle of new Set(matched)) {
-            const needleOffsets = offsets[needle];
-            needleOffsets?.push(offset);
-            if (needleOffsets && needleOffsets.length > 2 * KEPT_OCCURRENCES)
-              needleOffsets.splice(0, KEPT_OCCURRENCES);
-          }
+    await findText(yieldingSource(source), needles, (hits) => {
+      for (const { needles: matched, offset } of hits) {
+        for (const needle of new Set(matched)) {
+          const needleOffsets = offsets[needle];
+          needleOffsets?.push(offset);
+          if (needleOffsets && needleOffsets.length > 2 * KEPT_OCCURRENCES)
+            needleOffsets.splice(0, KEPT_OCCURRENCES);
         }
-      },
-      control,
-    );
+      }
+    });
     for (const [index, address] of addresses.entries()) {
       const last = await findLastOccurrence(
         source,

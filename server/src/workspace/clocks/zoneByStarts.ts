@@ -1,15 +1,13 @@
 // A container seldom has the reader's time zone. Its description says when it started, in true time.
 import { dirname } from 'node:path';
-import { t } from '#translate';
 import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import type { Attachment } from '../../files/attachment.ts';
 import { foldersFrom } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
-import { type Clock, localClock } from '../../log/clock.ts';
 import { listsBy, only } from '../../log/listsBy.ts';
 import { BANNER_MS, CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
-import { formatOffset, offsetMinutes, systemZone } from '../../log/zone.ts';
+import { offsetMinutes, systemZone } from '../../log/zone.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
@@ -37,32 +35,16 @@ export function markDescribed(logs: readonly LogFile[], files: readonly Unusable
 }
 
 /**
- * Replaces this machine's time zone by the one in which server logs begin with their containers, if there is exactly
- * one. Never rejects.
+ * Finds the UTC offset with which server logs begin with their containers, in minutes. Undefined unless exactly one
+ * fits, and this machine's does not. Never rejects.
  */
-export async function withZoneByStarts(
-  logs: readonly LogFile[],
-  clocks: ReadonlyMap<string, Clock>,
-): Promise<ReadonlyMap<string, Clock>> {
-  const guessed = logs.filter(({ uri, dialect }) => {
-    const { zone, zoneSpan, isFromHost } = clocks.get(uri) ?? {};
-    return (
-      dialect.timeBase === 'local' && zone?.assumed && zone.name === systemZone() && !zoneSpan && !isFromHost
-    );
-  });
-  const described = guessed.filter(({ descriptions, dialect }) => descriptions?.length && dialect.catalogue);
+export async function offsetByStarts(logs: readonly LogFile[]): Promise<number | undefined> {
+  const described = logs.filter(({ descriptions, dialect }) => descriptions?.length && dialect.catalogue);
   const fits = await mapConcurrently(described.slice(0, MAX_LOGS), 1, (log) =>
     fittingOffsets(log).catch(() => []),
   );
-  if (fits.flat().some(({ isPresent }) => isPresent)) return clocks;
-  const minutes = only([...new Set(fits.flat().map((fit) => fit.minutes))]);
-  if (minutes === undefined) return clocks;
-  const name = minutes === 0 ? 'UTC' : formatOffset(minutes);
-  const reason = t('assumed, because a server log then begins at the start of its container');
-  const updated = new Map(clocks);
-  for (const { uri } of guessed)
-    updated.set(uri, localClock({ name, reason, assumed: true }, clocks.get(uri)?.offsetMs));
-  return updated;
+  if (fits.flat().some(({ isPresent }) => isPresent)) return undefined;
+  return only([...new Set(fits.flat().map(({ minutes }) => minutes))]);
 }
 
 /** Lists the UTC offsets with which a log that begins with a process begins just after a container started. */
