@@ -275,6 +275,23 @@ describe('a general sentence', () => {
     assert.match(problems[0]?.words ?? '', /A new TCP connection opened/);
   });
 
+  it('does not take the missed heartbeat of a second kazoo client for a failed attempt', async () => {
+    const python = logWriter((time, ms, text) => `2026-03-02 ${time},${ms} WARNING kazoo.client ${text}`);
+    const log = python(
+      '10:01:00 Connecting to zk3(10.0.0.3):2181, use_ssl: False',
+      '10:01:00 Connecting to zk3(10.0.0.3):2181, use_ssl: False',
+      '10:01:00 Zookeeper connection established, state: CONNECTED',
+      '10:01:00 Zookeeper connection established, state: CONNECTED',
+      '10:02:00 Connection dropped: outstanding heartbeat ping not received',
+      '10:02:00 Connecting to zk1(10.0.0.1):2181, use_ssl: False',
+      '10:02:01 Connection dropped: outstanding heartbeat ping not received',
+      '10:02:01 Connecting to zk2(10.0.0.2):2181, use_ssl: False',
+      '10:02:02 Zookeeper connection established, state: CONNECTED',
+      '10:02:02 Zookeeper connection established, state: CONNECTED',
+    );
+    assert.doesNotMatch(await said({ ...ensemble(), 'app/app.log': log }), /cut off|next attempt/);
+  });
+
   it('does not take an HTTP request for a server', async () => {
     const log = serverLog(
       1,
