@@ -77,7 +77,7 @@ export interface Lane extends ServerName {
 export interface RoleSpan {
   from: number;
   to: number;
-  /** As {@link NodeRole.role}. */
+  /** As {@link NodeRole.role}, or `unavailable` for a server that its peers stopped hearing. */
   role: string;
   serving: boolean;
   epoch?: number;

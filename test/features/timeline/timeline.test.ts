@@ -63,7 +63,7 @@ describe('the timeline of a cluster', () => {
         'server 2: ',
         'server 3: ',
         'server 7: ',
-        'server 8: following, looking, following, looking, following',
+        'server 8: following, unavailable, looking, following, unavailable, looking, following',
         'zk-9-node-143: leading',
       ],
     );

@@ -11,7 +11,9 @@ export function rolesIn(server: Server, span: Interval, history: History): RoleS
   for (const { from, to, states, stalled } of history.phasesIn(span)) {
     const state = states.find((other) => other.server === server);
     if (!state?.period) continue;
-    const { role = 'unknown', epoch } = knownPeriodOf(state) ?? {};
+    const { role: known = 'unknown', epoch } = knownPeriodOf(state) ?? {};
+    // A server that its peers only stopped hearing may as well be down.
+    const role = known === 'looking' && state.process === 'unresponsive' ? 'unavailable' : known;
     const last = spans.at(-1);
     const serving = state.serving === 'yes' && !stalled?.includes(server);
     if (last?.role === role && last.epoch === epoch && last.serving === serving) last.to = to;

@@ -12,7 +12,9 @@ import {
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
 import { findCausingServerPause } from '../../../facts/sessions/serverStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
+import { historyOf } from '../../../facts/state/history/history.ts';
 import { periodsBegunIn } from '../../../facts/state/roles/periods.ts';
+import { CLOCK_TOLERANCE_MS } from '../../../log/tolerances.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
 import { connectStringStep } from './connectStringStep.ts';
 import { findReadOnlyClients } from './readOnlyMode.ts';
@@ -34,24 +36,18 @@ export const quorumLost: Rule = {
     if (disruption.outcome === 'closed' || (await zxidRefusals(disruption, cluster))) return undefined;
     const outages = findCausingOutages(disruption, cluster);
     if (!outages[0]) return findAllRefusing(disruption, cluster);
-    const outage =
-      outages.find(({ noWritesMs }) => noWritesMs > 0) ??
-      // The client's own server may have been down before another one cost the quorum.
-      disruption.outages.find(
-        ({ from, noWritesMs }) =>
-          noWritesMs > 0 && from < disruption.to && disruption.from < from + noWritesMs,
-      ) ??
-      outages[0];
+    const withoutQuorum = findOutageWithoutQuorum(outages, disruption, cluster);
+    const outage = withoutQuorum ?? outages[0];
     if (await findCausingServerPause(disruption, cluster)) return undefined;
-    const { origin, noWritesMs, server } = outage;
+    const { origin, server } = outage;
     const isStandalone = cluster.voters <= 1 && server.periods.some(({ role }) => role === 'standalone');
     const name = serverName(origin.server);
-    const alsoOut = noWritesMs > 0 ? origin.alsoOut : [];
+    const alsoOut = withoutQuorum ? origin.alsoOut : [];
     const isProven =
       disruption.client?.isAligned && disruption.server && disruption.events[0]?.kind === 'connection-closed';
     const absence = isStandalone ? t('{0} was down or unavailable', serverName(server)) : absenceText(outage);
-    const reason = !isStandalone && noWritesMs > 0 ? t('the ensemble had no quorum') : absence;
-    const ensembleLabel = noWritesMs > 0 ? t('No quorum') : t('Server out of the quorum');
+    const reason = !isStandalone && withoutQuorum ? t('the ensemble had no quorum') : absence;
+    const ensembleLabel = withoutQuorum ? t('No quorum') : t('Server out of the quorum');
     return {
       certainty: isProven ? 'proven' : 'likely',
       isEffect: true,
@@ -71,11 +67,31 @@ export const quorumLost: Rule = {
           ? t(
               'Clients of a standalone server have no other server to move to. An ensemble of three avoids that.',
             )
-          : noWritesMs === 0 && connectStringStep(disruption, cluster),
+          : !withoutQuorum && connectStringStep(disruption, cluster),
       evidence: [origin.evidence, lossEvidence(disruption), expiryEvidence(disruption)],
     };
   },
 };
+
+/** Finds the outage that stopped writes, unless they went on for as long as the client had no connection. */
+function findOutageWithoutQuorum(
+  causing: readonly KnownOutage[],
+  disruption: Disruption,
+  cluster: Cluster,
+): KnownOutage | undefined {
+  const phases = historyOf(cluster).phasesIn({
+    from: disruption.from - CLOCK_TOLERANCE_MS,
+    to: disruption.to + CLOCK_TOLERANCE_MS,
+  });
+  if (phases.every(({ writes }) => writes === 'yes')) return undefined;
+  return (
+    causing.find(({ noWritesMs }) => noWritesMs > 0) ??
+    // The client's own server may have been down before another one cost the quorum.
+    disruption.outages.find(
+      ({ from, noWritesMs }) => noWritesMs > 0 && from < disruption.to && disruption.from < from + noWritesMs,
+    )
+  );
+}
 
 /** A server that logged an election meanwhile, and no stop, was not down. */
 function absenceText(outage: KnownOutage): string {
