@@ -53,6 +53,11 @@ async function timelineFollowsClock(workbench) {
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.runCommand('Set the Clock of This Log…');
   await eventually(workbench.pickItems, (items) => items.some(({ description }) => description), 'the zones');
+  const offers = (title) => (items) => items.length === 1 && items[0].label.includes(title);
+  await workbench.fillInput('-90s');
+  await eventually(workbench.pickItems, offers('Enter a clock offset'), 'the row for a typed clock offset');
+  await workbench.fillInput('-03:30');
+  await eventually(workbench.pickItems, offers('Enter a UTC offset'), 'the row for a typed UTC offset');
   await workbench.acceptMatch('Asia/Tokyo');
   // A notification stays while the pointer is on it.
   await workbench.page.locator('.notification-toast', { hasText: 'Undo' }).hover();

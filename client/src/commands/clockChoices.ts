@@ -19,6 +19,8 @@ export interface ClockChoice extends vscode.QuickPickItem {
    * heading. `typed` is what the user typed to find it.
    */
   readonly apply?: (typed: string) => Promise<SettingsChange | undefined>;
+  /** Matches a value that the user may type into the list, instead of choosing this item first. */
+  readonly takes?: RegExp;
 }
 
 /**
@@ -115,6 +117,7 @@ function offsetToSet({ skew }: NodeClock): number | undefined {
 export const offsetChoice = (files: ChosenFiles, { clockOffsets }: LogSettings): ClockChoice => ({
   label: `$(clock) ${t('Enter a clock offset…')}`,
   description: t('for example +3.2s (ahead) or -47.5s (behind)'),
+  takes: /^[+-]?\d[^:]*$/,
   apply: async (typed) => {
     const text = await vscode.window.showInputBox({
       value: offsetIn(typed),
@@ -189,6 +192,7 @@ export function zoneChoices(
     {
       label: `$(edit) ${t('Enter a UTC offset…')}`,
       description: t('for example +08:00'),
+      takes: /^[+-]\d\d:/,
       apply: async (typed) => {
         const offset = await vscode.window.showInputBox({
           value: offsetIn(typed),

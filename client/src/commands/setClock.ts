@@ -57,7 +57,7 @@ async function pickChoice(
     isBusy: boolean,
     listed: readonly ListedFile[] = [],
   ): void => {
-    pick.items = [...measured, offsetChoice(files, settings), ...zonesFor(listed)];
+    pick.items = keepingTakers([...measured, offsetChoice(files, settings), ...zonesFor(listed)], pick.value);
     pick.busy = isBusy;
     // While measuring, the first row is selected, and Enter does nothing on it.
     pick.activeItems = pick.items.filter(({ apply }) => isBusy || apply).slice(0, 1);
@@ -81,6 +81,10 @@ async function pickChoice(
         const [active] = pick.activeItems;
         if (active?.apply) resolve({ choice: active, typed: pick.value });
       });
+      pick.onDidChangeValue((typed) => {
+        const items = keepingTakers(pick.items, typed);
+        if (items.some((item, index) => item !== pick.items[index])) pick.items = items;
+      });
       pick.onDidHide(() => resolve(undefined));
       pick.show();
     });
@@ -91,6 +95,13 @@ async function pickChoice(
     stop.dispose();
   }
 }
+
+/** Exempts the choices that take the typed value from the filter of the list. */
+const keepingTakers = (choices: readonly ClockChoice[], typed: string): ClockChoice[] =>
+  choices.map((choice) => {
+    const alwaysShow = choice.takes?.test(typed) === true;
+    return alwaysShow === (choice.alwaysShow === true) ? choice : { ...choice, alwaysShow };
+  });
 
 /** Returns the time zones of all logs, except assumed ones and those that change along a log. */
 const knownZones = (listed: readonly ListedFile[]): string[] => [
