@@ -22,7 +22,7 @@ answers['no temporary file is left'] = { error: fs.readdirSync(temporary)[0] };
 const parent = path.dirname(folder);
 const PARENTS =
   process.platform === 'win32'
-    ? ['/c%3A', '/C:', '%2Fc%253A', '%252Fc%25253A', /\bc:(?=\/)/gi]
+    ? ['/c%3A', '/C:', '%2Fc%253A', '%2Fc%5Cu00253A', '%252Fc%25253A', /\bc:(?=\/)/gi]
     : [parent, encodeURIComponent(parent), encodeURIComponent(encodeURIComponent(parent))];
 
 /** Removes the drive and the kind of slash, and splits a text into lines for a readable difference. */
