@@ -38,6 +38,12 @@ describe('log-lens report', () => {
     assert.match((await writeReport('voters.html')).text, />follower</);
   });
 
+  it('draws a server that dropped out, also without its log', async () => {
+    const { path: cwd } = new LogFolder({ 'node9/zookeeper.log': logs['node9/zookeeper.log'] });
+    await runCli(['report', '.', '--output', 'report.html'], { cwd });
+    assert.match(readFileSync(join(cwd, 'report.html'), 'utf8'), />Server 8<\/t(?:ext|span)>/);
+  });
+
   it('shortens the paths in archives to names that --at accepts, and lists the full ones', async () => {
     const archiveOf = (host: string, log: string): Promise<Buffer> =>
       tarball({ [`${host}/var/log/zookeeper/zookeeper.log`]: Buffer.from(log) });

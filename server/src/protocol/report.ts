@@ -76,6 +76,8 @@ export interface Report {
   /** When writes were certainly impossible. Of several ensembles, see each of the `sections`. */
   noWrites?: { from: number; to: number }[];
   servers: ReportedServer[];
+  /** The servers whose roles only their peers' logs show. */
+  serversWithoutLogs?: ReportedServer[];
   /** The clients whose own logs show a disruption in this period. */
   clients: ClientLane[];
   /** The pauses in each server's GC logs. */

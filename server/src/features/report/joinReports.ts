@@ -29,6 +29,7 @@ export function joinReports(
     servers: parts.flatMap((part) =>
       part.servers.map((server) => ({ ...server, ensemble: part.ensembles[0]?.name })),
     ),
+    serversWithoutLogs: parts.flatMap(({ serversWithoutLogs = [] }) => serversWithoutLogs),
     pauses: parts.flatMap((part) =>
       part.pauses.map((pauses) => ({ ...pauses, ensemble: part.ensembles[0]?.name })),
     ),

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import type { Cluster } from '../../facts/cluster.ts';
+import type { Cluster, Server } from '../../facts/cluster.ts';
 import { enclosingSpan, Omissions } from '../../facts/omissions.ts';
 import { gcVerdicts } from '../../facts/pauses/gcVerdict.ts';
 import { decidePause } from '../../facts/pauses/pauseVerdict.ts';
@@ -18,13 +18,13 @@ import { formatMoment } from '../../log/zone.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
-import type { Report, ReportedIncident, ReportSubject } from '../../protocol/report.ts';
+import type { Report, ReportedIncident, ReportedServer, ReportSubject } from '../../protocol/report.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { notedLines, type NotesAccess } from '../notes/notedLines.ts';
 import { findNotesLead } from '../notes/notesLead.ts';
-import { writeStops } from '../servers/serverRoles.ts';
+import { serversToDraw, writeStops } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/clientLanes.ts';
 import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
 import { findMainStoryRows } from '../unusual/storyRows.ts';
@@ -212,6 +212,9 @@ async function ensembleReport(
   const inSpan =
     isWhole || (incidents.length < 2 && !all.changes) ? all : await incidentsIn(snapshot, span, control);
   const recurrences = inSpan.incidents.length === incidents.length ? inSpan.recurrences : [];
+  const withoutLogs = serversToDraw(cluster, incidents).filter((server) => !cluster.servers.includes(server));
+  const toReported = (server: Server): ReportedServer =>
+    toReportedServer(server, diagnosed, span, serverPauses, evidence);
   const fullReport: Report = {
     ...span,
     summary: summarise({ incidents, problems, recurrences }),
@@ -227,9 +230,8 @@ async function ensembleReport(
     ensembles: all.ensembles,
     changes: (inSpan.changes ?? []).filter(({ instant: at }) => at >= span.from),
     noWrites: writeStops(incidents, diagnosed.history),
-    servers: cluster.servers.map((server) =>
-      toReportedServer(server, diagnosed, span, serverPauses, evidence),
-    ),
+    servers: cluster.servers.map(toReported),
+    serversWithoutLogs: withoutLogs.map(toReported),
     clients: (await clientLanes(snapshot, diagnosed, control))
       .map(({ name, disruptions }) => ({ name, disruptions: disruptions.filter(isWithin) }))
       .filter(({ disruptions }) => disruptions.length > 0),
