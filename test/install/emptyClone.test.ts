@@ -22,7 +22,7 @@ for (const [command, args] of Object.entries(COMMANDS)) {
 
     before(() => {
       clone = mkdtempSync(join(tmpdir(), 'log-lens-clone-'));
-      for (const path of ['scripts', 'test/run.mjs', 'test/support', 'test/journeys'])
+      for (const path of ['scripts', 'test/run.mjs', 'test/runner', 'test/support', 'test/journeys'])
         cpSync(join(ROOT, path), join(clone, path), { recursive: true });
       symlinkSync(join(ROOT, 'samples'), join(clone, 'samples'));
       writeFileSync(join(clone, 'package-lock.json'), JSON.stringify({ packages: LOCKED }));
