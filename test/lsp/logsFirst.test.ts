@@ -69,6 +69,7 @@ describe('a collection with large captures and tcpmon data', () => {
     const arrived = settled(client);
     const opened = await openLeader(client, folder);
     assert.deepEqual([opened.serverLog, opened.isUnfinished], [folder.entryUri(LEADER, LEADER_LOG), true]);
+    assert.deepEqual(opened.notes, []);
     const first = await correlate(client, folder);
     assert.equal(first.pending.length, HOSTS_WITH_TRAFFIC);
     assert.deepEqual([first.incident, first.state, first.before], [undefined, undefined, undefined]);

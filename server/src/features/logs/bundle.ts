@@ -63,7 +63,7 @@ export async function openBundle(
       ...(isUnfinished && { isUnfinished }),
       notes: [
         ...inside.notes.map(({ uri, reason }) => note(uri, reason)),
-        ...inside.unusable.map(({ uri, reason }) => note(uri, reason)),
+        ...inside.unusable.filter(({ manifest }) => !manifest).map(({ uri, reason }) => note(uri, reason)),
       ],
     };
   });
