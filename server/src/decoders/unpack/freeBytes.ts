@@ -13,5 +13,7 @@ function openAndClosePort(): MessagePort {
  * every 20 MB of buffers would cause a full GC. From Node 21 on, `buffer.transfer(0)` does the same.
  */
 export function freeBytes({ buffer }: Uint8Array): void {
+  // Small buffers share a pool. From Node 21 on, transferring that throws.
+  if (buffer.byteLength <= Buffer.poolSize) return;
   (closedPort ??= openAndClosePort()).postMessage(undefined, [buffer as ArrayBuffer]);
 }
