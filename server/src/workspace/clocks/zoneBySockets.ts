@@ -101,8 +101,10 @@ async function matchesIn(log: LogFile, ends: readonly SocketEnd[]): Promise<Matc
   const endStamps = new Map(near.map(({ address, stamp }) => [address, stamp]));
   const addresses = [...endStamps.keys()].slice(-MAX_SOCKETS);
   const lastSeenAt = await lastSeenOnce(log, addresses.join(), () => lastSeen(log, addresses, MAX_GAP_MS));
-  return [...lastSeenAt].flatMap(([address, at]) => {
-    const differenceMs = (endStamps.get(address) ?? NaN) - at;
+  return [...endStamps].flatMap(([address, endStamp]) => {
+    const at = lastSeenAt.get(address);
+    if (at === undefined) return [];
+    const differenceMs = endStamp - at;
     const offsetMs = Math.round(differenceMs / ZONE_STEP_MS) * ZONE_STEP_MS;
     // A connection that outlives a capture has its last packet shortly before the end.
     const hasEnded = range.max - at > MAX_GAP_MS;
