@@ -1,19 +1,21 @@
-import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import * as workerThreads from 'node:worker_threads';
 
-let closedPort: MessagePort | undefined;
+/** Node 20, which the oldest supported VS Code has, lacks this function. It copies such a buffer. */
+const { isMarkedAsUntransferable } = workerThreads as { isMarkedAsUntransferable?: (value: object) => boolean };
 
-function openAndClosePort(): MessagePort {
-  const { port1 } = new MessageChannel();
+let closedPort: workerThreads.MessagePort | undefined;
+
+function openAndClosePort(): workerThreads.MessagePort {
+  const { port1 } = new workerThreads.MessageChannel();
   port1.close();
   return port1;
 }
 
 /**
  * Frees the whole buffer behind `bytes` at once, and so empties all of its views. Left to the garbage collector,
- * every 20 MB of buffers would cause a full GC. From Node 21 on, `buffer.transfer(0)` does the same.
+ * every 20 MB of buffers would cause a full GC. The pool that small buffers share is left alone.
  */
 export function freeBytes({ buffer }: Uint8Array): void {
-  // Small buffers share a pool. From Node 21 on, transferring that throws.
-  if (buffer.byteLength <= Buffer.poolSize) return;
+  if (isMarkedAsUntransferable?.(buffer)) return;
   (closedPort ??= openAndClosePort()).postMessage(undefined, [buffer as ArrayBuffer]);
 }
