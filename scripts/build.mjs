@@ -31,6 +31,7 @@ const compressions = ['bz2', 'lz4', 'snappy', 'xz', 'zstd'];
 const collectScript = 'collect.sh';
 const minify = (values.minify || values.release) ?? false;
 const withMaps = !minify;
+/** The bundles also run in VS Code, whose oldest supported version has Node 20. */
 const common = { platform: 'node', target: 'node20', minify };
 
 /**

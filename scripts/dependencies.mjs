@@ -4,8 +4,9 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { projectRoot } from './editor/releases.mjs';
 
-/** Runs `npm ci` unless the locked packages are installed. Exits if that fails. */
+/** Runs `npm ci` unless the locked packages are installed. Exits if that fails, or Node is too old. */
 export function ensureDependencies() {
+  requireRecentNode();
   if (hasLockedPackages()) return;
   console.log('Installing the dependencies in package-lock.json with npm ci…');
   // On Windows, npm is a batch file, which needs a shell. NODE_ENV=production would omit every package.
@@ -16,6 +17,13 @@ export function ensureDependencies() {
   });
   if (status === 0) return;
   console.error('npm ci failed. Fix the error above, then run this command again.');
+  process.exit(1);
+}
+
+function requireRecentNode() {
+  const needed = Number.parseInt(fs.readFileSync(path.join(projectRoot, '.nvmrc'), 'utf8'), 10);
+  if (Number.parseInt(process.versions.node, 10) >= needed) return;
+  console.error(`This needs Node ${needed} or later, but runs on ${process.versions.node}.`);
   process.exit(1);
 }
 

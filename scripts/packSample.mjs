@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Zstd } from '@hpcc-js/wasm-zstd';
+import { constants, zstdCompressSync } from 'node:zlib';
 import { pack } from 'tar-stream';
 
 /** The archives that the walkthrough of an installed extension opens, and their source folders. */
@@ -34,7 +34,7 @@ export async function packSample(folder) {
   const parts = [];
   for await (const part of tar) parts.push(part);
   // zstd, because the servers' logs are very similar, and gzip's window is too small to exploit that.
-  return (await Zstd.load()).compress(Buffer.concat(parts), 12);
+  return zstdCompressSync(Buffer.concat(parts), { params: { [constants.ZSTD_c_compressionLevel]: 12 } });
 }
 
 const isExport = (name) => name.endsWith('/tcpmon-export.txt');

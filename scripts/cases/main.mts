@@ -100,5 +100,3 @@ await main().catch((error: unknown) => {
   console.error(error instanceof Error ? error.message : error);
   process.exitCode = 2;
 });
-// On a busy machine, the process can outlive its work, with only tsx's compiler left. So it ends after its output.
-process.stderr.write('', () => process.stdout.write('', () => process.exit()));

@@ -20,12 +20,8 @@ export interface Output {
  * as 30 commands to compile the product.
  */
 const COMMANDS_PER_PROCESS = 120;
-/** Fewer GCs and less compiling save a quarter of the time of small cases. Later Nodes lack the last flag. */
-export const V8_FLAGS = [
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=128',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : []),
-];
+/** Fewer GCs save time on small cases. */
+export const V8_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
 const TIMEOUT_MS = 300_000;
 
 /** Runs the `log-lens` of a build, one command at a time. */

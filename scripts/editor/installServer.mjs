@@ -2,7 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { writeNativeStubs } from './nativeStubs.mjs';
 import { runNpm, unpackNpmPackage } from './npmDownload.mjs';
-import { SetupError, findOnPath, runProgram } from './programs.mjs';
+import { SetupError, findOnPath } from './programs.mjs';
 import { cacheFolder, releases, isServerSupported } from './releases.mjs';
 
 // Chat agents and other platforms' binaries make up more than half of a recent server's size.
@@ -24,7 +24,6 @@ const foldersPerPlatform = ['node-pty/prebuilds', '@vscode/ripgrep-universal/bin
 /**
  * @typedef {object} InstalledServer
  * @property {string} root folder that holds `out/server-main.js`
- * @property {string} node the Node.js that runs it
  * @property {string} version the value of `vscode.version` in this server
  */
 
@@ -52,7 +51,7 @@ export async function ensureVsCodeServer(version, report = console.log) {
     await installAt(root, (folder) => installServer(folder, release, report));
     report(`VS Code server ${release.vscode}: installed in ${secondsSince(started)} s`);
   }
-  return { root, node: await ensureNode(release, report), version: release.vscode };
+  return { root, version: release.vscode };
 }
 
 /** @param {import('./releases.mjs').Release} release */
@@ -77,26 +76,6 @@ async function installServer(folder, release, report) {
   await addRipgrep(nodeModules, reportStep);
   // The server's loader looks for its modules at the path of the desktop build's archive.
   fs.symlinkSync('node_modules', path.join(folder, 'node_modules.asar'));
-}
-
-/** Finds a recent enough Node.js: the running one, or conda-forge's if micromamba is available. */
-async function ensureNode({ nodeMajor: major = 0, vscode }, report) {
-  if (Number(process.versions.node.split('.')[0]) >= major) return process.execPath;
-  const root = path.join(cacheFolder, `node-${major}`);
-  if (!fs.existsSync(root)) {
-    if (!findOnPath('micromamba')) {
-      throw new SetupError(
-        `VS Code ${vscode} needs Node.js ${major}, and this is ${process.versions.node}: ` +
-          `run this with Node.js ${major}, or install micromamba, which gets it.`,
-      );
-    }
-    report(`Node.js ${major} for VS Code server ${vscode}: installing with micromamba, once …`);
-    await installAt(root, (folder) => {
-      const packages = ['--channel', 'conda-forge', `nodejs=${major}`];
-      return runProgram('micromamba', ['create', '--yes', '--quiet', '--prefix', folder, ...packages]);
-    });
-  }
-  return path.join(root, 'bin/node');
 }
 
 function removeUnneeded(nodeModules) {

@@ -16,7 +16,6 @@ export const samplesFolder = path.join(projectRoot, 'samples');
  * @typedef {object} Release
  * @property {string} vscode the version that `vscode.version` reports
  * @property {string} codeServer the npm version of `code-server` that bundles that VS Code
- * @property {number} [nodeMajor] the Node.js major version that it needs, if the project's may be too old
  */
 
 /**
@@ -25,7 +24,7 @@ export const samplesFolder = path.join(projectRoot, 'samples');
  */
 export const releases = {
   '1.100': { vscode: '1.100.3', codeServer: '4.100.3' },
-  latest: { vscode: '1.139.1', codeServer: '4.139.1', nodeMajor: 24 },
+  latest: { vscode: '1.151.0', codeServer: '4.151.0' },
 };
 
 /** Whether the VS Code server runs on this platform without a compiler. Otherwise desktop VS Code is used. */

@@ -81,7 +81,7 @@ export async function startServer(options) {
     ...(forTests ? ['--enable-smoke-test-driver'] : []),
     ...extensions.filter(isPackage).flatMap((file) => ['--install-extension', file, '--start-server']),
   ];
-  const child = spawn(server.node, args, {
+  const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'pipe', 'pipe'],
     // The server gets its own process group, so that extension hosts end with the server.
     detached: true,

@@ -29,7 +29,7 @@ export async function mutate(root: string, files: readonly string[]): Promise<Mu
   const sources = new Map(files.map((file) => [file, readFileSync(join(root, file), 'utf8')]));
   const result = await new Instrumenter(SILENT as unknown as Logger).instrument(
     [...sources].map(([name, content]) => ({ name, content, mutate: true })),
-    { plugins: null, excludedMutations: [], ignorers: [] },
+    { plugins: null, excludedMutations: [], ignorers: [], legacyDecorators: false },
   );
   const mutants = result.mutants.map(({ id, fileName, location, replacement }): Mutant => {
     const source = sources.get(fileName)!;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { placeIn } from '../../server/src/formats/paste/pastedLine.ts';
 import { restorePaste } from '../../server/src/formats/paste/restorePaste.ts';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
@@ -59,7 +59,7 @@ describe('a paste has the causes of its clean lines with', () => {
             retyped,
           );
         };
-        await fc.assert(fc.asyncProperty(fc.nat(), hasSameCauses), {
+        await fc.assert(fc.property(fc.nat(), hasSameCauses), {
           numRuns: 2,
           seed: 7,
           endOnFailure: true,

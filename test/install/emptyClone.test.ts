@@ -22,7 +22,14 @@ for (const [command, args] of Object.entries(COMMANDS)) {
 
     before(() => {
       clone = mkdtempSync(join(tmpdir(), 'log-lens-clone-'));
-      for (const path of ['scripts', 'test/run.mjs', 'test/runner', 'test/support', 'test/journeys'])
+      for (const path of [
+        '.nvmrc',
+        'scripts',
+        'test/run.mjs',
+        'test/runner',
+        'test/support',
+        'test/journeys',
+      ])
         cpSync(join(ROOT, path), join(clone, path), { recursive: true });
       symlinkSync(join(ROOT, 'samples'), join(clone, 'samples'));
       writeFileSync(join(clone, 'package-lock.json'), JSON.stringify({ packages: LOCKED }));
@@ -68,6 +75,12 @@ for (const [command, args] of Object.entries(COMMANDS)) {
       const { output } = runWith({ 'node_modules/a': { version: '2.0.0' } });
       assert.match(output, /ran build/);
       assert.doesNotMatch(output, /Installing|ran npm/);
+    });
+
+    it('names the version of Node that it needs', (context) => {
+      writeFileSync(join(clone, '.nvmrc'), '999\n');
+      context.after(() => cpSync(join(ROOT, '.nvmrc'), join(clone, '.nvmrc')));
+      assert.match(runWith(undefined).output, /^This needs Node 999 or later, but runs on [\d.]+\.\n$/);
     });
 
     it('stops if the installation fails', () => {

@@ -1,5 +1,5 @@
 import fs from 'node:fs';
-import { tsImport } from 'tsx/esm/api';
+import { listCases } from '../../scripts/cases/caseFiles.ts';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 
 /**
@@ -8,7 +8,6 @@ import { createLogFolder } from '../support/workspaceCopy.mjs';
  * @param {(folder: string) => Promise<void>} use
  */
 export async function withCaseLogs(name, use) {
-  const { listCases } = await tsImport('../../scripts/cases/caseFiles.ts', import.meta.url);
   const folder = createLogFolder();
   try {
     await listCases([name])[0].writeTo(folder);

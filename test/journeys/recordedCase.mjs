@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { tsImport } from 'tsx/esm/api';
+import { listCases } from '../../scripts/cases/caseFiles.ts';
 
 /**
  * Writes the logs of a case into a new folder, with each host's archive unpacked.
@@ -10,7 +10,6 @@ import { tsImport } from 'tsx/esm/api';
  * @returns {Promise<string>} that folder
  */
 export async function unpackCase(name, parent) {
-  const { listCases } = await tsImport('../../scripts/cases/caseFiles.ts', import.meta.url);
   const folder = path.join(parent, path.basename(name));
   await listCases([name])[0].writeTo(folder);
   for (const archive of fs.readdirSync(folder).filter((file) => file.endsWith('.tar.gz'))) {

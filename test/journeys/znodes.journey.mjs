@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import path from 'node:path';
-import { tsImport } from 'tsx/esm/api';
+import { DataServer } from '../support/dataServer.ts';
 import { createLogFolder } from '../support/workspaceCopy.mjs';
 
 export const name = 'The Znodes page names the copy that has diverged, and opens a subtree';
@@ -17,7 +17,6 @@ export default async (open) => {
 };
 
 async function writeServers(folder) {
-  const { DataServer } = await tsImport('../support/dataServer.ts', import.meta.url);
   const items = Array.from({ length: 200 }, (_, index) => `create /jobs/inbox/item-${index} hunter2`);
   const shared = new DataServer().run('create /jobs', 'create /jobs/inbox', ...items).snapshot();
   const majority = shared.clone().run('create /jobs/sent', 'set /jobs/inbox/item-7 done');

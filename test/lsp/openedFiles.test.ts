@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   type Correlation,
   type IncidentsAnswer,
@@ -82,7 +82,7 @@ describe('opening any file', () => {
   for (const [seed, [form, write]] of [['log files'] as const, ...Object.entries(EXPORTS)].entries())
     it(`changes no finding from ${form}`, () =>
       fc.assert(
-        fc.asyncProperty(inputs, ([run, isPlain, offset]) => {
+        fc.property(inputs, ([run, isPlain, offset]) => {
           const logs = filesOfRun(run);
           const files = { ...OTHERS, ...(write ? { [form]: write(lineEvents(logs).reverse()) } : logs) };
           return withServer(files, async (client, folder) => {

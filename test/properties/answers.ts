@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { correlateLogs } from '../../server/src/correlation/correlateLogs.ts';
 import { isLog } from '../../server/src/files/logFile.ts';
 import { openLogText } from '../../server/src/files/recogniseLog.ts';

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { layoutOf } from '../../server/src/decoders/packets/layout.ts';
 import { indexPackets } from '../../server/src/decoders/packets/packetIndex.ts';
 import { PacketPrinter } from '../../server/src/decoders/packets/packetPrinter.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SAMPLE_LINES } from './sampleLines.ts';
 
 /** Odd fragments that machines, terminals and people leave in logs. */

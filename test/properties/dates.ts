@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { findTimeInLine } from '../../server/src/workspace/changes/notedTime.ts';
 import { detectAny } from '../../server/src/formats/detect.ts';
 import { headOf } from '../support/section.ts';

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Damaged } from '../../server/src/decoders/unpack/limits.ts';
 import { convertJson, convertLines, writeLog } from '../../server/src/files/exports/exportedLog.ts';
 import { damagedText } from './damagedLogs.ts';

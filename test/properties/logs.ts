@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { inspect } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { documentSymbols } from '../../server/src/features/document/documentSymbols.ts';
 import { foldingRanges } from '../../server/src/features/document/foldingRanges.ts';
 import { detectAny, partsIn } from '../../server/src/formats/detect.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * A property that must hold for every input. `npm test` tries a fixed set of inputs, and `npm run fuzz` tries
@@ -21,6 +21,10 @@ export interface CheckResult {
 }
 
 const SLOW_MS = 2_000;
+
+/** The message has the seed and the shrunk input, and the cause is what the property threw. */
+const failureText = ({ message, cause }: Error): string =>
+  `${message}\n${cause instanceof Error ? cause.stack : String(cause)}`;
 
 /** Creates a property from a function that throws or rejects if it does not hold. */
 export function property<Input>(
@@ -47,10 +51,9 @@ export function property<Input>(
         const ms = (user + system) / 1000;
         if (ms >= SLOW_MS) slow = { ms, input };
       };
-      const details = await fc.check(fc.asyncProperty(inputs, timed), { seed, numRuns });
-      const { errorInstance: error, failed } = details;
-      const reason = error instanceof Error ? error.stack : String(error);
-      const failure = failed ? `${fc.defaultReportMessage(details) ?? ''}\n${reason ?? ''}` : undefined;
+      const failure = await fc
+        .assert(fc.property(inputs, timed), { seed, numRuns })
+        .then(() => undefined, failureText);
       return { inputs: tried, failure, slow };
     },
   };

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { changesIn, changesInTranscript } from '../../server/src/workspace/changes/changesIn.ts';
 import { parseServerAnswer } from '../../server/src/zookeeper/fourLetterWords.ts';
 import {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { compareCopies } from '../../server/src/files/znodes/compareCopies.ts';
 import type { CopyFile, DataCopy } from '../../server/src/files/znodes/dataCopy.ts';
 import { type CopyState, scanCopy, type Znode } from '../../server/src/files/znodes/scanCopy.ts';

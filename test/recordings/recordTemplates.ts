@@ -1,4 +1,4 @@
-// Adds a release to the fixtures of stored templates: `npx tsx test/recordings/recordTemplates.ts CHECKOUT VERSION`.
+// Adds a release to the fixtures of stored templates: `node test/recordings/recordTemplates.ts CHECKOUT VERSION`.
 import { writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';

@@ -27,7 +27,7 @@ export async function bundleTests(files, folder, plugins = []) {
     },
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     sourcemap: 'linked',
     sourcesContent: false,
     metafile: true,

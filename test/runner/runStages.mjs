@@ -8,6 +8,8 @@ import { saveTimes } from './times.mjs';
 /** Stages that do not need the bundles in `dist/`. */
 const WITHOUT_BUILD = ['types', 'lint', 'samples', 'cases'];
 const SOLO_STAGE = 'solo-journeys';
+/** Stages import TypeScript modules. The manifest cannot have `"type": "module"`, because VS Code loads CommonJS. */
+const NO_TYPELESS_WARNING = '--disable-warning=MODULE_TYPELESS_PACKAGE_JSON';
 
 /**
  * Builds if necessary, then runs the other test stages from one queue, one per core.
@@ -51,6 +53,7 @@ function runStage(name, options, print) {
     const colours = process.stdout.isTTY ? { FORCE_COLOR: '1' } : {};
     const stage = fork(path.join(import.meta.dirname, 'stage.mjs'), {
       silent: true,
+      execArgv: [...process.execArgv, NO_TYPELESS_WARNING],
       env: { ...process.env, ...colours },
     });
     let result = { passed: 0, failed: 1, failures: [`The stage ${name} ended without a result.`] };

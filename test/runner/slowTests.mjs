@@ -5,6 +5,7 @@ export const SLOW_TESTS = [
   // These start programs or threads.
   'install/emptyClone.test.ts',
   'install/install.test.ts',
+  'install/oldestNode.test.ts',
   'install/thirdParty.test.ts',
   'lsp/thread/workspaceThread.test.ts',
   'lsp/watchedLogs.test.ts',

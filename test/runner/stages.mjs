@@ -19,7 +19,7 @@ export const stages = {
   cases: () => {
     // A stage beside this one may be waiting for its editor.
     os.setPriority(os.constants.priority.PRIORITY_BELOW_NORMAL);
-    return command('--import', 'tsx', 'scripts/cases/main.mts', '--reworded');
+    return command(...process.execArgv, 'scripts/cases/main.mts', '--reworded');
   },
   'slow-unit': () => unitTests(unitTestFiles().slow, { inBackground: true }),
   'more-vscode': ({ latest }) => vsCodeSuite({ latest, grep: '^(?!.*@main)' }),

@@ -4,15 +4,8 @@ import { root } from './testFiles.mjs';
 
 /** The time zone is the same on every machine, and not UTC, which would hide a dependence on the local one. */
 export const TEST_ENVIRONMENT = { TZ: 'America/New_York' };
-/** Optimising only the hottest functions saves a tenth. Later versions of Node do not know this flag. */
-const NODE_20_FLAGS = process.versions.node.startsWith('20.') ? ['--interrupt-budget=600000'] : [];
 /** Less compiling and fewer GCs save a fifth of the CPU time of these short, allocation-heavy processes. */
-export const V8_FLAGS = [
-  '--no-turbo-inlining',
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=128',
-  ...NODE_20_FLAGS,
-];
+export const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=64', '--max-semi-space-size=128'];
 
 /**
  * Matches test files that cannot share a process. They measure the whole process (executed steps, bytes read,

@@ -1,4 +1,4 @@
-// Adds what a commit stores to the fixtures: `npx tsx test/stored/record.mts COMMIT [INPUT…]`.
+// Adds what a commit stores to the fixtures: `node test/stored/record.mts COMMIT [INPUT…]`.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';

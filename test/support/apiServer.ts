@@ -1,23 +1,19 @@
 // Runs `log-lens collect` with a real kubectl, against a loopback server that plays the Kubernetes API.
-import { spawnSync } from 'node:child_process';
+import assert from 'node:assert/strict';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
+import { dirname } from 'node:path';
+import { installProgram } from './condaForge.ts';
 import { LogFolder } from './logFolder.ts';
 import { type CommandResult, runCli } from './terminal.ts';
 
-const INSTALL_FOLDER = join(import.meta.dirname, '../../.vscode-test/kubectl');
-
 /** Installs conda-forge's kubectl once. That on the PATH may be a cloud's wrapper, with connections of its own. */
-export function needsKubectl(): { readonly skip: string | false } {
-  const isInstalled = (): boolean => existsSync(join(INSTALL_FOLDER, 'bin/kubectl'));
-  const packages = ['--channel', 'conda-forge', 'kubernetes-client'];
-  if (!isInstalled())
-    spawnSync('micromamba', ['create', '--yes', '--quiet', '--prefix', INSTALL_FOLDER, ...packages]);
-  return { skip: !isInstalled() && 'needs micromamba, which installs kubectl' };
-}
+const kubectl = (): string | undefined => installProgram('kubectl', 'kubernetes-client');
+
+export const needsKubectl = (): { readonly skip: string | false } => ({
+  skip: !kubectl() && 'needs micromamba, which installs kubectl',
+});
 
 export interface Namespace {
   readonly pods: readonly { readonly metadata: { readonly name: string } }[];
@@ -88,7 +84,11 @@ export async function collectFrom(
     'current-context': 'replay',
   };
   const folder = new LogFolder({ config: JSON.stringify(config) });
-  const env = { PATH: join(INSTALL_FOLDER, 'bin'), KUBECONFIG: folder.at('config'), HOME: folder.path };
+  const env = {
+    PATH: dirname(kubectl() ?? assert.fail('no kubectl')),
+    KUBECONFIG: folder.at('config'),
+    HOME: folder.path,
+  };
   try {
     return {
       folder,

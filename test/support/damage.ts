@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import { seeded } from '../../scripts/random.mjs';
 
 // Damages log lines in the ways that pasting them into an issue or a chat does.
 
@@ -41,6 +41,6 @@ export type DamageName = keyof typeof DAMAGES;
 
 /** Damages a text in one way. The same seed gives the same result. */
 export function applyDamage(text: string, name: DamageName, seed = 1): string {
-  const [random = 0] = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: 1 });
-  return `${DAMAGES[name](text.trimEnd().split('\n'), (count) => random % Math.max(1, count)).join('\n')}\n`;
+  const random = seeded(seed)();
+  return `${DAMAGES[name](text.trimEnd().split('\n'), (count) => Math.floor(random * count)).join('\n')}\n`;
 }

@@ -1,9 +1,9 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { tsImport } from 'tsx/esm/api';
 import { filesUnder } from '../runner/filesUnder.mjs';
 import { root } from '../runner/testFiles.mjs';
+import { zipFile } from '../support/zipFile.ts';
 
 /** Enough lines for a log to be read in threads, and to be extracted to a temporary file. */
 const PADDING_LINES = 130_000;
@@ -12,7 +12,7 @@ const PADDING_LINES = 130_000;
  * Writes the recorded sample in several forms.
  * @param {string} folder
  */
-export async function writeLogs(folder) {
+export function writeLogs(folder) {
   const logs = path.join(folder, 'logs');
   fs.cpSync(path.join(root, 'samples/recorded/incident'), logs, { recursive: true });
   const read = (name) => fs.readFileSync(path.join(logs, name));
@@ -21,7 +21,6 @@ export async function writeLogs(folder) {
     fs.writeFileSync(path.join(folder, name), content);
   };
 
-  const { zipFile } = await tsImport('../support/zipFile.ts', import.meta.url);
   const names = filesUnder(logs, /./).map((file) => path.relative(logs, file));
   write('logs.zip', zipFile(names.map((name) => ({ name, bytes: read(name) }))));
 

@@ -28,7 +28,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.e
 console.log('Starting Wine…');
 wine.start();
 const folder = path.join(wine.driveC, '故障 logs (1)');
-await writeLogs(folder);
+writeLogs(folder);
 
 /** Collects the answers with one system's Node. `runNode` takes Linux paths. */
 function answersOn(system, runNode) {

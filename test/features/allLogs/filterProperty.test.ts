@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { messageTemplate } from '../../../server/src/facts/routine/template.ts';
 import { allLogs } from '../../../server/src/features/allLogs/allLogs.ts';
 import { type MergedRecord, mergedRecords } from '../../../server/src/features/allLogs/mergedRecords.ts';
@@ -148,33 +148,29 @@ it('each filter gives exactly what filtering the full merge gives, from any star
     fc.record({ unlike: templates }),
   );
   const conditions = fc.array(condition, { minLength: 1, maxLength: 3 });
-  const property = fc.asyncProperty(
-    conditions,
-    fc.integer({ min: -10, max: 1_510 }),
-    async (parts, second) => {
-      const filter = Object.assign({}, ...parts) as LogFilter;
-      const expected = placesOf(full.filter((record) => isKept(record, filter, evidence)));
-      assert.equal(placesOf(await stream(filter)), expected);
+  const property = fc.property(conditions, fc.integer({ min: -10, max: 1_510 }), async (parts, second) => {
+    const filter = Object.assign({}, ...parts) as LogFilter;
+    const expected = placesOf(full.filter((record) => isKept(record, filter, evidence)));
+    assert.equal(placesOf(await stream(filter)), expected);
 
-      const pages = [await allLogs(snapshot, { filter, at: START + second * 1000 }, {}, LIMITS)];
-      for (let at = pages[0]?.from; at !== undefined; at = pages[0]?.from)
-        pages.unshift(await allLogs(snapshot, { filter, at, side: 'earlier' }, {}, LIMITS));
-      for (let at = pages.at(-1)?.to; at !== undefined; at = pages.at(-1)?.to)
-        pages.push(await allLogs(snapshot, { filter, at, side: 'later' }, {}, LIMITS));
-      assert.equal(
-        pages.flatMap(({ rows }) => rows.map(({ source, line }) => `${source}:${line}`)).join(),
-        expected,
-      );
-      assert.equal(
-        pages.reduce((sum, { total }) => sum + total, 0),
-        full.length,
-      );
-    },
-  );
+    const pages = [await allLogs(snapshot, { filter, at: START + second * 1000 }, {}, LIMITS)];
+    for (let at = pages[0]?.from; at !== undefined; at = pages[0]?.from)
+      pages.unshift(await allLogs(snapshot, { filter, at, side: 'earlier' }, {}, LIMITS));
+    for (let at = pages.at(-1)?.to; at !== undefined; at = pages.at(-1)?.to)
+      pages.push(await allLogs(snapshot, { filter, at, side: 'later' }, {}, LIMITS));
+    assert.equal(
+      pages.flatMap(({ rows }) => rows.map(({ source, line }) => `${source}:${line}`)).join(),
+      expected,
+    );
+    assert.equal(
+      pages.reduce((sum, { total }) => sum + total, 0),
+      full.length,
+    );
+  });
   await fc.assert(property, { numRuns: 50, seed: 1 });
 });
 
-it('the text that is searched for first is in every match of a pattern', () => {
+it('the text that is searched for first is in every match of a pattern', async () => {
   const joined = (...parts: string[]): fc.Arbitrary<string> =>
     fc.array(fc.constantFrom(...parts), { minLength: 1, maxLength: 6 }).map((all) => all.join(''));
   const patterns = joined(
@@ -184,5 +180,5 @@ it('the text that is searched for first is in every match of a pattern', () => {
     const { mark } = new TextMatcher([{ text, isRegExp: true }]);
     return !new RegExp(text).test(line) || mark?.test(line) !== false;
   });
-  fc.assert(property, { numRuns: 5_000, seed: 1 });
+  await fc.assert(property, { numRuns: 5_000, seed: 1 });
 });

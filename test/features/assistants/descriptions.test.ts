@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { dump } from 'js-yaml';
 import { promptOfPaste } from '../../../server/src/features/assistants/prompt.ts';
 import { buildReport } from '../../../server/src/features/report/report.ts';
@@ -122,7 +122,7 @@ const promptOf = (lines: readonly string[], from = 0, to = lines.length): Promis
 describe('the description of a pod or a container', () => {
   it('gives a prompt its state and the log beside it, and none of its values', () =>
     fc.assert(
-      fc.asyncProperty(secrets, async ({ marker, text }) => {
+      fc.property(secrets, async ({ marker, text }) => {
         const prompt = await promptOf(text.split('\n'));
         assert.ok(!prompt.includes(marker), prompt);
         assert.match(prompt, /OOMKilled/);
@@ -145,7 +145,7 @@ describe('the description of a pod or a container', () => {
 
   it('has none of its values in the prompt about a selection of its lines', () =>
     fc.assert(
-      fc.asyncProperty(secrets, fc.nat(2), fc.nat(2), async ({ marker, text }, above, below) => {
+      fc.property(secrets, fc.nat(2), fc.nat(2), async ({ marker, text }, above, below) => {
         const lines = text.split('\n');
         const at = lines.findIndex((line) => line.includes(marker));
         const prompt = await promptOf(lines, Math.max(0, at - above), at + below + 1);
@@ -166,7 +166,7 @@ describe('the description of a pod or a container', () => {
 
   it('has none of its values in a report, or in the answer of a tool', () =>
     fc.assert(
-      fc.asyncProperty(secrets, async ({ marker, file, description, text }) => {
+      fc.property(secrets, async ({ marker, file, description, text }) => {
         const folder = new LogFolder({
           ...LOGS,
           [`zk-1/${file}`]: description,

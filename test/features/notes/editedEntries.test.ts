@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import fc from 'fast-check';
+import type { Case } from '../../../scripts/cases/caseFiles.ts';
+import { seeded } from '../../../scripts/random.mjs';
 import { allLogs } from '../../../server/src/features/allLogs/allLogs.ts';
 import { entriesIn } from '../../../server/src/features/notes/entries.ts';
 import { newEntries } from '../../../server/src/features/notes/newEntries.ts';
@@ -45,14 +46,16 @@ const LINES_PER_CASE = 4;
 
 describe('an entry leads back to its line, also after an edit', () => {
   const all = listCases();
-  for (const recording of fc.sample(fc.constantFrom(...all), { seed: SEED, numRuns: CASES }))
+  const random = seeded(SEED);
+  const pick = (): Case => all[Math.floor(random() * all.length)] ?? assert.fail();
+  for (const recording of Array.from({ length: CASES }, pick))
     it(recording.name, () =>
       withRecording(recording, async (path) => {
         const snapshot = await snapshotIn({ path });
         const { rows, sources } = await allLogs(snapshot, { filter: {} });
         const notesUri = uriOfFile(join(path, 'own-notes.md'));
-        for (const at of fc.sample(fc.noBias(fc.nat()), { seed: SEED, numRuns: LINES_PER_CASE })) {
-          const row = rows[at % rows.length];
+        for (const share of Array.from({ length: LINES_PER_CASE }, seeded(SEED))) {
+          const row = rows[Math.floor(share * rows.length)];
           const uri = row && sources[row.source]?.uri;
           if (!row || !uri) continue;
           const { line } = row;

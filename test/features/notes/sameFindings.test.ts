@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { IncidentsAnswer } from '../../../server/src/protocol/incidents.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { runCli } from '../../support/terminal.ts';
@@ -162,7 +162,7 @@ const RUNS = { seed: 20_240_305, numRuns: 25, endOnFailure: true, includeErrorIn
 describe('the same lines', () => {
   it('give the same findings as files, as notes under any name, and on standard input', () =>
     fc.assert(
-      fc.asyncProperty(filesOfEvents, styles, async ({ causes, files }, style) => {
+      fc.property(filesOfEvents, styles, async ({ causes, files }, style) => {
         const asFiles = await findingsOf(
           Object.fromEntries(files.map(([name, lines]) => [name, `${lines.join('\n')}\n`])),
           '.',
@@ -230,7 +230,7 @@ describe('the same lines', () => {
 
   it('lose no finding among harmless lines', () =>
     fc.assert(
-      fc.asyncProperty(
+      fc.property(
         filesOfEvents,
         styles,
         fc.shuffledSubarray(HARMLESS, { minLength: 1 }),

@@ -1,7 +1,9 @@
 import * as workerThreads from 'node:worker_threads';
 
 /** Node 20, which the oldest supported VS Code has, lacks this function. It copies such a buffer. */
-const { isMarkedAsUntransferable } = workerThreads as { isMarkedAsUntransferable?: (value: object) => boolean };
+const { isMarkedAsUntransferable } = workerThreads as {
+  isMarkedAsUntransferable?: (value: object) => boolean;
+};
 
 let closedPort: workerThreads.MessagePort | undefined;
 

@@ -1,0 +1,1 @@
+export function writeLogs(folder: string): void;
