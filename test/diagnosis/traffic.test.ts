@@ -282,6 +282,11 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
     assert.equal(await gapWith((second) => second <= 0 || second > 30), undefined);
   });
 
+  it('doubts an assumed time zone if the data misses the timeout by hours', async () => {
+    const { incidents } = await diagnose(filesWith(retransmits, undefined), []);
+    assert.match(incidents[0]!.trafficGap!.words, /ends 4 h 59 min before the timeout\. Check the time zone/);
+  });
+
   it('asks for no capture on a server that has begun one since', async () => {
     const packets = ['10:00:00', '10:00:01'].map(
       (time) => `${time}.000000 ${LEADER} > ${LEARNER} [P.] PING 0x1`,
@@ -291,7 +296,7 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
       'zk-3/quorum.pcap': Buffer.from(captureOf(packets.join('\n'))),
     };
     const { cause, trafficGap } = (await diagnose(files)).incidents[0]!;
-    assert.match(trafficGap!.words, /The capture of server 3 begins only .* after the timeout/);
+    assert.match(trafficGap!.words, /The capture of server 3 begins only .* after the timeout\.$/);
     assert.match(cause.steps!.map(({ words }) => words).join(), /capture the quorum ports on server 1\./);
   });
 });

@@ -5,7 +5,7 @@ import type { Span } from '../../../log/instant.ts';
 import { listsBy } from '../../../log/listsBy.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { WithTraffic } from '../../../protocol/traffic.ts';
-import { SECOND_MS } from '../../../protocol/units.ts';
+import { DAY_MS, SECOND_MS, ZONE_STEP_MS } from '../../../protocol/units.ts';
 import { nameOf } from '../../../workspace/rotation/rotation.ts';
 import type { Cluster, Server } from '../../cluster.ts';
 import {
@@ -25,13 +25,15 @@ import type { LinkTraffic } from './traffic.ts';
 /** Pings come about once a second, and tcpmon truncates its timestamps. */
 const SLACK_MS = 2 * SECOND_MS;
 
-type GapRow = NonNullable<WithTraffic['trafficGap']>;
+type TrafficGap = NonNullable<WithTraffic['trafficGap']>;
+/** What the data of one source misses, at the edge of that data. */
+type GapRow = TrafficGap & Pick<LineMark, 'at'>;
 
 /** Finds the data that misses a timeout. One row has all of it, and leads to the edge of the first. */
 export async function dataGapOf(
   { recordings, link, directions }: LinkTraffic,
   cluster: Cluster,
-): Promise<{ row: GapRow | undefined; capturedLater: Server[] }> {
+): Promise<{ row: TrafficGap | undefined; capturedLater: Server[] }> {
   const { wait } = link;
   if (!wait) return { row: undefined, capturedLater: [] };
   const isMeasured = directions.some((way) => isFault(way) || way.sign || way.outcome === 'delivered');
@@ -53,8 +55,18 @@ export async function dataGapOf(
     if (server && isCapture(file.log) && marks.some(({ at }) => at > wait.to)) capturedLater.push(server);
   }
   const [first] = rows;
-  const words = rows.map((row) => row.words).join(' ');
+  const doubt = first && !isMeasured ? zoneDoubt(first.at - wait.to, cluster) : undefined;
+  const words = [...rows.map((row) => row.words), doubt ?? []].flat().join(' ');
   return { row: first && { uri: first.uri, line: first.line, words }, capturedLater };
+}
+
+/** A wrong time zone of the server logs would move the timeout out of the data. */
+function zoneDoubt(distanceMs: number, { servers }: Cluster): string | undefined {
+  const mayBeZone = Math.abs(distanceMs) >= ZONE_STEP_MS && Math.abs(distanceMs) <= DAY_MS;
+  const isAssumed = servers.every(({ logs }) => logs.every(({ clock }) => clock.zone.assumed));
+  return mayBeZone && isAssumed
+    ? t('Check the time zone of the server logs, which is only assumed.')
+    : undefined;
 }
 
 /** Adds the starts of a host's captures that were not decompressed. Empty if one of them may have the timeout. */
