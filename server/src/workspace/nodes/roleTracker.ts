@@ -122,7 +122,7 @@ class RoleTracker {
     const line = { at, after, began, location };
     switch (change.kind) {
       case 'start':
-        if (!this.#takeReread(at)) this.#start(began, after, location);
+        if (!this.#takeReread(at) && !this.#isOfCurrentStartup(at)) this.#start(began, after, location);
         break;
       case 'reads-again':
         this.#reread = line;
@@ -175,6 +175,12 @@ class RoleTracker {
     const reread = this.#reread;
     this.#reread = undefined;
     return reread && at - reread.at <= MAX_REREAD_MS ? reread : undefined;
+  }
+
+  /** Whether a start is dated just before the current role. Its line is then out of order, as in a paste. */
+  #isOfCurrentStartup(at: Instant): boolean {
+    const earlierMs = (this.#current?.from ?? at) - at;
+    return this.#current?.role === 'standalone' && earlierMs > 0 && earlierMs <= MAX_REREAD_MS;
   }
 
   #endProcess(change: ChangeOf<'end'>, { at, location }: ChangeLine): void {
