@@ -65,8 +65,9 @@ async function installServer(folder, release, report) {
     leaveOut: ['*.map', ...unneededExtensions.map((name) => `package/lib/vscode/extensions/${name}`)],
   });
   reportStep('adding its dependencies');
+  // On Node 26, the server's own version of yauzl hangs while it installs a .vsix.
   await runNpm(
-    ['install', '--omit=dev', '--ignore-scripts'],
+    ['install', '--omit=dev', '--ignore-scripts', 'yauzl@^3.4.0'],
     folder,
     `the dependencies of VS Code server ${release.vscode}`,
   );

@@ -1,18 +1,8 @@
 import assert from 'node:assert/strict';
-import { createRequire } from 'node:module';
-
-interface MarkdownIt {
-  render(markdown: string): string;
-  linkify: { set(options: Record<string, boolean>): void };
-}
-
-/** The Markdown library that vsce depends on. It has no type declarations. */
-const createMarkdownIt = createRequire(import.meta.url)('markdown-it') as (
-  options: Record<string, boolean>,
-) => MarkdownIt;
+import MarkdownIt from 'markdown-it';
 
 /** As permissive as any editor: HTML is passed through, and anything that looks like a link becomes one. */
-const renderer = createMarkdownIt({ html: true, linkify: true });
+const renderer = new MarkdownIt({ html: true, linkify: true });
 renderer.linkify.set({ fuzzyLink: false, fuzzyEmail: true });
 
 export const htmlOf = (markdown: string): string => renderer.render(markdown);
