@@ -90,6 +90,13 @@ describe('the verdict in the pick', () => {
       ],
     ));
 
+  it('does not break a row at a colon in a quote', () => {
+    const words = 'kernel logged “ens1f0: NIC Link is Down” on storage-33-23 at about the same time (±1 s).';
+    const precededBy = [{ ...incident.precededBy![0]!, words }];
+    const rows = verdictRows(answerWith({ incident: { ...incident, precededBy } }));
+    assert.match(rows.at(-1)!.text, /NIC Link is Down” on storage-33-23/);
+  });
+
   it('adds the state at the asked time if that differs', () => {
     const [state, headline] = verdictRows(
       answerWith({ incident: findingWith('no', 'ZooKeeper lost its quorum.') }),
