@@ -161,6 +161,8 @@ async function investigate(workbench) {
   await waitForStatus(/18 of 472 records · routine hidden · not "Pushed/);
   await waitForMarks(workbench, 1);
   await workbench.waitForLanguageMode('All Logs');
+  await page.locator('.editor-actions [aria-label^="Undo Filter"]').click();
+  await waitForStatus(/of 472 records · routine hidden(?! ·)/);
 
   await workbench.runCommand('Save Report…');
   await eventually(

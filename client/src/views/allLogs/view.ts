@@ -16,7 +16,8 @@ import { followEnd } from '../../navigation/followEnd.ts';
 import { IN_BACKGROUND } from '../../navigation/openDocument.ts';
 import { watchUser } from '../../navigation/watchUser.ts';
 import type { IncidentsView } from '../incidents/view.ts';
-import { DEFAULT_FILTER, effectiveFilter } from './filters.ts';
+import { effectiveFilter } from './filters.ts';
+import { type History, isSameFilter, restoredHistory, type ViewState } from './history.ts';
 import { LateData } from './lateData.ts';
 import { type Anchor, findingsToMark, type Layout, layOut, lineOf, withRow } from './layout.ts';
 import { followsEnd, keepPlace, questionInView } from './place.ts';
@@ -28,18 +29,6 @@ export const MERGED_SCHEME = 'log-lens-merged';
 const LANGUAGE = 'all-logs';
 
 export const isAllLogs = ({ uri }: { readonly uri: vscode.Uri }): boolean => uri.scheme === MERGED_SCHEME;
-
-/** What survives a reload of the window. */
-interface ViewState {
-  readonly filter: LogFilter;
-  readonly anchor: Anchor;
-}
-
-/** The current state, and those that Undo goes back to. */
-interface History {
-  readonly state: ViewState;
-  readonly previous?: History | undefined;
-}
 
 /** What to draw. Whatever is absent stays as it is. */
 interface Change {
@@ -94,8 +83,7 @@ export class AllLogs implements vscode.Disposable {
     this.#server = server;
     this.#incidents = incidents;
     this.#storage = storage;
-    const state = storage.get<ViewState>(STATE_KEY) ?? { filter: DEFAULT_FILTER, anchor: {} };
-    this.#history = this.#answered = { state };
+    this.#history = this.#answered = restoredHistory(storage.get<ViewState>(STATE_KEY));
     this.lateData = new LateData(this, server);
     this.#listeners = vscode.Disposable.from(
       this.#changed,
@@ -151,8 +139,7 @@ export class AllLogs implements vscode.Disposable {
    * message, and then keeps the previous filter.
    */
   async show(anchor: Anchor, filter = this.filter, hasMoved = watchUser()): Promise<void> {
-    const isSame = JSON.stringify(filter) === JSON.stringify(this.filter);
-    const previous = isSame ? this.#history.previous : this.#atCursor();
+    const previous = isSameFilter(filter, this.filter) ? this.#history.previous : this.#atCursor();
     await this.#open({ state: { filter, anchor }, previous }, hasMoved);
   }
 
