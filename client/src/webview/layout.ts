@@ -44,7 +44,8 @@ export interface Extent {
 export function extentOf(viewport: Viewport, { from, to }: TimeSpan): Extent | undefined {
   const start = xOf(viewport, from);
   const end = Math.max(xOf(viewport, to), start + 2);
-  if (end <= plotLeft(viewport) || start >= viewport.width) return undefined;
-  const x = Math.max(plotLeft(viewport), start);
+  if (end <= plotLeft(viewport) || from > viewport.view.to) return undefined;
+  // A crash can be the last moment of the logs.
+  const x = Math.max(plotLeft(viewport), Math.min(start, viewport.width - 2));
   return { x, width: Math.min(viewport.width, end) - x };
 }
