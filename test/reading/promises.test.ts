@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { mapConcurrently, oneAtATime } from '../../server/src/reading/promises.ts';
+import { mapConcurrently, oneAtATime, waitUpTo } from '../../server/src/reading/promises.ts';
 
 /** Keeps this thread busy for `ms` milliseconds. */
 function work(ms: number): void {
@@ -35,4 +35,10 @@ it('a queue begins work only after the previous has ended, also in a failure', a
   await assert.rejects(first, /damaged/);
   await second;
   assert.deepEqual(events, ['first', 'second']);
+});
+
+it('sets no negative timer if the time to wait is over, because Node would print a warning', async (context) => {
+  const { mock } = context.mock.method(globalThis, 'setTimeout');
+  await waitUpTo(-3, Promise.resolve());
+  assert.equal(mock.calls[0]?.arguments[1], 0);
 });
