@@ -76,6 +76,9 @@ export default async (open) => {
       ([first, second]) => first?.trim() === 'zk-78' && second?.trim() === 'zookeeper.log',
       'the landing outside the bundle',
     );
+    // What is typed before the jump has taken the focus could end up in the log.
+    await page.locator('.editor-group-container.active .monaco-editor.focused').waitFor();
+    await workbench.waitUntilStill();
 
     // A click on a compressed log opens its text.
     fs.writeFileSync(path.join(folder, 'zookeeper.log.1.gz'), zlib.gzipSync(ROTATED_LOG));
