@@ -17,10 +17,6 @@ import { asJson } from './json.ts';
 import { openForDiagnosis, warnAboutUnread, withOtherPrograms } from './openPaths.ts';
 import { reportReadProgress } from './progress.ts';
 import { parseTimeRange } from './timeOptions.ts';
-import { limitOptimiser } from './v8Flags.ts';
-
-/** Smaller logs are counted before inlining pays off. */
-const MIN_OPTIMISED_BYTES = 12 << 20;
 
 /**
  * `log-lens unusual PATH…`: prints what is unusual before and during the findings. Returns the exit code: 2 for
@@ -33,7 +29,6 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
     withoutAtText(await openForDiagnosis(pathsWithAtFile(args), args.settings), args),
   );
   const { snapshot } = opened;
-  if (opened.logs.reduce((sum, { size }) => sum + size, 0) > MIN_OPTIMISED_BYTES) limitOptimiser(false);
   snapshot.context.reader?.waitsFor(opened.logs);
   await readServerLogs(snapshot, reportReadProgress);
   const unread = opened.unread.filter(

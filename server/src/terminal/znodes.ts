@@ -20,12 +20,10 @@ import { asJson } from './json.ts';
 import { openForDiagnosis } from './openPaths.ts';
 import type { Print } from './outputBuffer.ts';
 import { reportReadProgress, withProgress } from './progress.ts';
-import { limitOptimiser } from './v8Flags.ts';
 
 async function openData({ paths, settings }: Arguments): Promise<Snapshot> {
   if (paths.length === 0) throw new UsageError('znodes: specify a folder or an archive with version-2 in it');
   const { snapshot } = await openForDiagnosis(paths, settings, {});
-  limitOptimiser(false);
   return snapshot;
 }
 
