@@ -90,7 +90,7 @@ describe('the verdict in the pick', () => {
       ],
     ));
 
-  it('does not break a row at a colon in a quote', () => {
+  it('does not break a row at a colon early in a quote', () => {
     const words = 'kernel logged “ens1f0: NIC Link is Down” on storage-33-23 at about the same time (±1 s).';
     const precededBy = [{ ...incident.precededBy![0]!, words }];
     const rows = verdictRows(answerWith({ incident: { ...incident, precededBy } }));

@@ -42,8 +42,10 @@ function brokenRow(row: VerdictRow): VerdictRow {
   if (textWidth(text) <= STATEMENT_WIDTH) return row;
   // The outcome of a direction follows its colon, and must stay bright.
   const breaks = role === 'traffic' ? /, |，(?=.)/g : /[:.] |[：。](?=.)/g;
-  const isQuoted = (index: number): boolean => text.lastIndexOf('“', index) > text.lastIndexOf('”', index);
-  const ends = [...text.matchAll(breaks)].flatMap(({ index }) => (isQuoted(index) ? [] : index + 1));
+  // A break early in a quote would dim the words that matter, as in “eth0: NIC Link is Down”.
+  const isEarlyInQuote = (index: number): boolean =>
+    index < STATEMENT_WIDTH / 2 && text.lastIndexOf('“', index) > text.lastIndexOf('”', index);
+  const ends = [...text.matchAll(breaks)].flatMap(({ index }) => (isEarlyInQuote(index) ? [] : index + 1));
   const end = ends.findLast((index) => textWidth(text.slice(0, index)) <= STATEMENT_WIDTH);
   const rest = text.slice(end).trim();
   // The editor would cut off the end of a command, which may decide.
