@@ -287,6 +287,11 @@ ${time}.001 INFO LearnerHandler: Synchronously closing socket to learner ${myid}
     assert.match(incidents[0]!.trafficGap!.words, /ends 4 h 59 min before the timeout\. Check the time zone/);
   });
 
+  it('does not doubt a time zone that the user has set', async () => {
+    const { incidents } = await diagnose(filesWith(retransmits, undefined), ['--zone', 'America/New_York']);
+    assert.match(incidents[0]!.trafficGap!.words, /ends 4 h 59 min before the timeout\.$/);
+  });
+
   it('asks for no capture on a server that has begun one since', async () => {
     const packets = ['10:00:00', '10:00:01'].map(
       (time) => `${time}.000000 ${LEADER} > ${LEARNER} [P.] PING 0x1`,
