@@ -1,16 +1,28 @@
 // Reads the cursor of an editor that VS Code hides from extensions. Only a breakpoint gives its line away.
 
 import * as vscode from 'vscode';
+import { DebugSessions } from './debugSessions.ts';
 
 /** The language in which the manifest allows breakpoints, while the context key is set. */
 const LANGUAGE = 'zookeeper-log';
 const CONTEXT_KEY = 'logLens.readsCursor';
 
+const debugSessions = new DebugSessions();
 let reading: Promise<number | undefined> | undefined;
 
+/** Follows the debug sessions, for `canReadHiddenCursor`. */
+export const watchDebugSessions = (): vscode.Disposable =>
+  vscode.Disposable.from(
+    vscode.debug.onDidStartDebugSession(({ id }) => debugSessions.start(id)),
+    vscode.debug.onDidTerminateDebugSession(({ id }) => debugSessions.end(id)),
+  );
+
 /** Whether a breakpoint harms nothing. Adding one activates all of the user's, and a debugger would get it. */
-export const canReadHiddenCursor = (): boolean =>
-  reading !== undefined || (vscode.debug.breakpoints.length === 0 && !vscode.debug.activeDebugSession);
+export function canReadHiddenCursor(): boolean {
+  if (reading !== undefined) return true;
+  const { activeDebugSession, breakpoints } = vscode.debug;
+  return breakpoints.length === 0 && !debugSessions.isAnyRunning(activeDebugSession?.id);
+}
 
 /**
  * Returns the 0-based cursor line of the active tab, which must show the text of `uri`. `languageId` is the language
