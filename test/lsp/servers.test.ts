@@ -125,7 +125,11 @@ describe('the requests that describe servers to the editor', () => {
     await done;
     assert.equal((await inventory()).nodes, 2);
     assert.deepEqual(await owners(), [
-      { uri: folder.uri('x1.log'), myid: 8, label: '8 · 10.255.0.141 · follower until shutdown' },
+      {
+        uri: folder.uri('x1.log'),
+        myid: 8,
+        label: '8 · 10.255.0.141 · looking at the end of its log, previously follower',
+      },
       { uri: folder.uri('x2.log'), myid: 9, label: '9 · 10.255.0.143 · leader at the end of its log' },
     ]);
     client.dispose();

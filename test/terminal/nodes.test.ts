@@ -23,7 +23,7 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
       '  quorum     10.255.0.97:2888  (node8/conf/zoo.cfg:6)',
       '  logs       no line of ZooKeeper found',
       '',
-      '8 · node8 · 10.255.0.141 · follower until shutdown',
+      '8 · node8 · 10.255.0.141 · looking at the end of its log, previously follower',
       '  myid       8  (node8/log/zookeeper.log:2)',
       '  addresses  10.255.0.141',
       '  client     10.255.0.141:2181  (node8/log/zookeeper.log:7)',

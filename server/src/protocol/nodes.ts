@@ -95,7 +95,7 @@ export interface LastRole {
   to: number;
   /** When its process ended, if it did not restart. */
   downSince?: number;
-  /** A short description: `leader until shutdown`. */
+  /** A short description: `leader at the end of its log`. */
   words: string;
 }
 

@@ -70,7 +70,7 @@ const unknownServerText = (serverQuery: string, servers: readonly Node[]): strin
   );
 
 /**
- * Formats a server: `8 · node8 · 10.20.0.141 · ZooKeeper 3.8.0 · leader until shutdown · zk-8/zookeeper.log`.
+ * Formats a server: `8 · node8 · 10.20.0.141 · ZooKeeper 3.8.0 · leader at the end of its log · zk-8/zookeeper.log`.
  */
 function serverRow(
   context: ToolContext,

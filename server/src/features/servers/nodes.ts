@@ -224,8 +224,8 @@ const isDurationUnknown = (
 const ACTIVE_ROLES = new Set(['leading', 'following', 'observing', 'standalone', 'read-only']);
 
 /**
- * Describes the last role: `leader until shutdown`, `follower at the end of its log`, or `down since
- * 2026-11-23 08:20:50.376 +08:00, previously leader`.
+ * Describes the last role: `follower at the end of its log`, or `down since 2026-11-23 08:20:50.376 +08:00,
+ * previously leader`.
  */
 export function toProtocolLastRole(
   { node, periods }: Member,
@@ -233,17 +233,18 @@ export function toProtocolLastRole(
 ): Pick<Node, 'last'> {
   const last = lastRole(periods);
   if (!last) return {};
-  const { period, downSince, isStopped } = last;
-  const { role, to } = period;
-  const unsynced = isUnsynced(period, periods);
-  const name = roleLabel(role, unsynced);
-  if (downSince !== undefined) {
-    const since = t('down since {0}', formatMoment(downSince, zoneOf(node, clocks)?.name ?? 'UTC'));
-    const words = ACTIVE_ROLES.has(role) ? t('{0}, previously {1}', since, name) : since;
-    return { last: { role, to, downSince, words } };
+  const { period, previous } = last;
+  const labelOf = (each: RolePeriod): string => roleLabel(each.role, isUnsynced(each, periods));
+  const withPrevious = (state: string): string =>
+    previous && ACTIVE_ROLES.has(previous.role) ? t('{0}, previously {1}', state, labelOf(previous)) : state;
+  if (period.role === 'down') {
+    const { role, to } = previous ?? period;
+    const since = t('down since {0}', formatMoment(period.from, zoneOf(node, clocks)?.name ?? 'UTC'));
+    return { last: { role, to, downSince: period.from, words: withPrevious(since) } };
   }
-  const words = isStopped ? t('{0} until shutdown', name) : t('{0} at the end of its log', name);
-  return { last: { role, ...(unsynced && { unsynced }), to, words } };
+  const { role, to } = period;
+  const words = withPrevious(t('{0} at the end of its log', labelOf(period)));
+  return { last: { role, ...(isUnsynced(period, periods) && { unsynced: true }), to, words } };
 }
 
 /** Returns the latest value, because settings can change with a restart. */

@@ -93,31 +93,24 @@ export const HAS_EPOCH: ReadonlySet<RolePeriod['role']> = new Set(['following', 
 /** A server's role when its logs end. */
 export interface FinalRole {
   readonly period: RolePeriod;
-  /** Set if its process ended and did not restart. */
-  readonly downSince?: Instant;
-  /** Whether the server left the role of `period` because it was stopped. */
-  readonly isStopped: boolean;
+  /** If that is `down` or a brief election: the role that it had before. */
+  readonly previous: RolePeriod | undefined;
 }
 
-/**
- * Finds a server's role when its logs end. The brief election while all servers are being stopped is ignored.
- */
+/** Finds a server's role when its logs end. */
 export function lastRole(periods: readonly RolePeriod[]): FinalRole | undefined {
-  let index = periods.findLastIndex(({ role }) => role !== 'unknown');
-  const last = periods[index];
+  const index = periods.findLastIndex(({ role }) => role !== 'unknown');
+  const period = periods[index];
   // A log at level WARN does not show what followed a loss.
-  if (!last || (last.role === 'looking' && last.from === last.to && index < periods.length - 1))
+  if (!period || (period.role === 'looking' && period.from === period.to && index < periods.length - 1))
     return undefined;
-  const before = periods[index - 1];
-  if (last.role === 'down' && before) index--;
-  const looking = periods[index];
-  const lastServing = periods[index - 1];
-  const isStopping = looking?.role === 'looking' && looking.to - looking.from <= STOPPING_MS;
-  if (isStopping && lastServing && HAS_EPOCH.has(lastServing.role)) index--;
-  const period = periods[index] ?? last;
-  return {
-    period,
-    isStopped: period !== last,
-    ...(last.role === 'down' && { downSince: last.from }),
-  };
+  const beforeExit = period.role === 'down' ? periods[index - 1] : undefined;
+  const beforeElection = periods[beforeExit ? index - 2 : index - 1];
+  // While an ensemble is being stopped, its last servers begin an election.
+  const hasJustLeft =
+    isBriefElection(beforeExit ?? period) && HAS_EPOCH.has(beforeElection?.role ?? 'unknown');
+  return { period, previous: hasJustLeft ? beforeElection : beforeExit };
 }
+
+const isBriefElection = ({ role, from, to }: RolePeriod): boolean =>
+  role === 'looking' && to - from <= STOPPING_MS;
