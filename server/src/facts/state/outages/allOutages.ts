@@ -1,8 +1,10 @@
 import { t } from '#translate';
 import { type Interval, shift } from '../../../log/instant.ts';
+import { mapConcurrently } from '../../../reading/promises.ts';
 import { type Cluster, periodAt } from '../../cluster.ts';
 import { crashLoopStartOf } from '../../kubernetes/crashLoops.ts';
 import type { Dropout } from '../../links/dropouts.ts';
+import { messagesOf } from '../../messages/messages.ts';
 import { findCausingPause } from '../../pauses/causingPause.ts';
 import { isServedAfterExit } from '../../sessions/servedAfterExit.ts';
 import { outagesIn } from '../history/history.ts';
@@ -23,20 +25,38 @@ const MAX_SERVERS = 100;
 export async function findAllOutages(
   cluster: Cluster,
 ): Promise<{ outages: ServerOutage[]; notes: string[] }> {
-  const outages = [...outagesIn(cluster).outages];
-  outages.push(...(await findStalls(cluster, outages)));
+  const ofRoles = outagesIn(cluster).outages;
+  const stalls = await findStalls(cluster, ofRoles);
+  const isEndOfStall = ({ lostRole, nextRole }: ServerOutage): boolean =>
+    stalls.some((stall) => stall.lostRole === lostRole && stall.nextRole === nextRole);
+  const outages = [...ofRoles.filter((outage) => !isEndOfStall(outage)), ...stalls];
   const { dropouts, notes } = await readDropouts(cluster);
   const unexplained: Dropout[] = [];
   for (const dropout of dropouts)
     if (!(await isExplained(dropout, outages, cluster))) unexplained.push(dropout);
   const stated = withStatedOutages([...outages, ...outagesShownBy(unexplained, cluster)], cluster);
   const lost = await withExcerptOutages(stated, cluster);
-  const all = [...lost, ...(await findWaits(lost, cluster))].map((outage): ServerOutage => {
-    if (!outage.isOpen || !isServedAfterExit(cluster)) return outage;
+  const all = await mapConcurrently([...lost, ...(await findWaits(lost, cluster))], 1, async (outage) => {
+    const isEndInDoubt = outage.isOpen
+      ? isServedAfterExit(cluster)
+      : await endsInStalledSync(outage, cluster);
     const { isOpen: _isOpen, ...rest } = outage;
-    return { ...rest, isEndUnknown: true };
+    return isEndInDoubt ? ({ ...rest, isEndUnknown: true } as const) : outage;
   });
   return { outages: all.sort((a, b) => a.to - b.to), notes };
+}
+
+/**
+ * Whether a follower paused, then needed longer than its timeout for a few transactions, and the logs end just after.
+ * It hardly runs, so its leader may be about to drop it again.
+ */
+async function endsInStalledSync(outage: ServerOutage, cluster: Cluster): Promise<boolean> {
+  const { server, to } = outage;
+  const last = server.periods.at(-1);
+  if (!last || !cluster.span || last.servingFrom !== to) return false;
+  if (to - last.from <= server.timeoutMs || cluster.span.to - to >= server.timeoutMs) return false;
+  const diffs = await messagesOf(server, ['getting-diff'], { from: last.from, to });
+  return diffs.length > 0 && (await findCausingPause(outage, cluster)) !== undefined;
 }
 
 /** Whether a lost connection belongs to a known outage, or the learner's complete log shows that it had none. */

@@ -1,20 +1,24 @@
 import { t } from '#translate';
 import { firstIndexWhere } from '../../../log/bisect.ts';
 import { type Interval, shift } from '../../../log/instant.ts';
-import { type Cluster, periodAt, type Server } from '../../cluster.ts';
+import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
+import { type Cluster, periodAt, type Server, type ServerPause } from '../../cluster.ts';
+import { messagesOf } from '../../messages/messages.ts';
 import { serverName } from '../../names.ts';
 import { keepNewest } from '../../omissions.ts';
 import { explainsOutage, pausesOfGcOnlyServers } from '../../pauses/gcOnlyServers.ts';
 import { hasRecordIn } from '../../pauses/logSilences.ts';
 import { gcPausesOf, pauseUntil, reportedPauses } from '../../pauses/serverPauses.ts';
-import { leadershipsOf } from '../roles/leaders.ts';
+import { lacksQuorumWithout } from '../../quorum.ts';
+import { leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
+import { periodsEndingAfter } from '../roles/periods.ts';
 import { NEAR_MS } from './failures.ts';
-import { peerReportOf, type ServerOutage } from './outages.ts';
+import { outagesOf, peerReportOf, type ServerOutage, withUnknownEnd } from './outages.ts';
 
 /** How many of a standalone server's latest stalls are listed. */
 const MAX_STALLS = 500;
 
-/** Finds the outages in which a server stalled but kept its role. Skips those among `knownOutages`. */
+/** Finds the outages in which a server stalled, and resumed in its role. Skips those among `knownOutages`. */
 export async function findStalls(
   cluster: Cluster,
   knownOutages: readonly ServerOutage[],
@@ -41,7 +45,8 @@ export async function findStalls(
 
 /**
  * Finds leaders that froze together with their followers. Such a leader keeps its role if the followers
- * resume before its next quorum check.
+ * resume before its next quorum check. One that hardly runs may also notice late that they have left. Its outage then
+ * lasts until it rejoins.
  */
 async function leadersFrozenToo(
   cluster: Cluster,
@@ -59,7 +64,7 @@ async function leadersFrozenToo(
     const { server } = leader;
     const timeoutSpan = { from: shift(at, -server.timeoutMs), to: shift(at, -server.pingMs) };
     if (
-      stalls.some(({ from, to }) => from <= at && timeoutSpan.to <= to) ||
+      stalls.some((stall) => stall.server === server && stall.from <= at && timeoutSpan.to <= stall.to) ||
       (await hasRecordIn(server.logs, timeoutSpan))
     )
       continue;
@@ -68,17 +73,34 @@ async function leadersFrozenToo(
     const keptMs = Math.max(server.timeoutMs / 2, NEAR_MS);
     if (!period || period.to <= pause.to + keptMs) continue;
     const hasTimedOutOnResume = pause.isLowerBound === true && timedOutAt !== undefined;
-    if (pause.to - pause.from > server.timeoutMs || hasTimedOutOnResume)
-      stalls.push({
-        server,
-        from: pause.from,
-        to: pause.to,
-        lostRole: period,
-        nextRole: period,
-        stall: { pause },
-      });
+    if (pause.to - pause.from <= server.timeoutMs && !hasTimedOutOnResume) continue;
+    const end = (await isLeftAlone(pause, period, cluster))
+      ? outageAfter(period, server, cluster)
+      : { server, to: pause.to, lostRole: period, nextRole: period };
+    stalls.push({ ...end, from: pause.from, stall: { pause } });
   }
   return stalls;
+}
+
+/** Whether a leader lost its quorum during a pause, and no learner came back in that term. */
+async function isLeftAlone(pause: ServerPause, term: RolePeriod, cluster: Cluster): Promise<boolean> {
+  const mayFollow = (period: RolePeriod): boolean =>
+    period.role === 'unknown' ||
+    (period.role === 'following' && (leadershipFollowedIn(period, cluster)?.period ?? term) === term);
+  const lost = cluster.members.filter((member) => {
+    const periods = periodsEndingAfter(member, pause.to, term.to);
+    return member !== pause.server && periods.length > 0 && !periods.some(mayFollow);
+  });
+  if (!lacksQuorumWithout(lost, pause.to, cluster)) return false;
+  const joins = await messagesOf(pause.server, ['learner-connected'], { from: pause.to, to: term.to });
+  return joins.length === 0;
+}
+
+/** Returns the outage with which a term ends. Its end is unknown if the logs end first. */
+function outageAfter(term: RolePeriod, server: Server, cluster: Cluster): ServerOutage {
+  const logged = outagesOf(server).find(({ lostRole }) => lostRole === term);
+  if (logged) return withUnknownEnd(logged, cluster);
+  return { server, from: term.to, to: term.to, lostRole: term, nextRole: term, isEndUnknown: true };
 }
 
 const leadershipAt = (cluster: Cluster, at: number): ReturnType<typeof leadershipsOf>[number] | undefined => {
