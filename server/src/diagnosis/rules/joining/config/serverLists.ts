@@ -56,8 +56,8 @@ async function ignoredLeaderVotes(outage: ServerOutage, cluster: Cluster): Promi
   );
   const lacksQuorum = votingIds.size <= (votingIds.size + silentPeers.length + 1) / 2;
   // Votes from the leader alone show nothing about the list, so at least one follower must have voted too.
-  const showsLongerList =
-    votingIds.size > 1 && lacksQuorum && silentPeers.every(({ logs }) => logs.length === 0);
+  const hasFollower = votingIds.size > 1 && votes.some(({ fields }) => fields['peerState'] === 'FOLLOWING');
+  const showsLongerList = hasFollower && lacksQuorum && silentPeers.every(({ logs }) => logs.length === 0);
   return showsLongerList &&
     !hasFollowed &&
     elapsedMs(leaderVotes) >= server.timeoutMs &&
