@@ -64,7 +64,8 @@ function decideAtEndOfTerm(proposal: Proposal, ensemble: Ensemble): ExpiryOutcom
   const hasSteppedDown = later[0]?.role === 'looking' && term.to - at <= limitsOf(leader).stepDownMs;
   const wasTruncated = later.some(({ isTruncated }) => isTruncated);
   const mayHaveLedAlone = wasTruncated && term.to - at <= limitsOf(leader).stepDownMs;
-  if (!lacksQuorum && !hasSteppedDown && !mayHaveLedAlone) return TOOK_EFFECT;
+  const isReplaced = ensemble.members.some((member) => servesInLaterTerm(member, proposal));
+  if (!lacksQuorum && !hasSteppedDown && !mayHaveLedAlone && !isReplaced) return TOOK_EFFECT;
   // A leader that is just stepping down may no longer write the close to its log.
   const wasKept = !wasTruncated && later.at(-1)?.role === 'leading' && term.to - at > SAME_EVENT_MS;
   if (wasKept && later.at(-1)?.servingFrom !== undefined) return TOOK_EFFECT;
@@ -128,6 +129,13 @@ function mayHaveAcknowledged(member: Member, { at, term }: Proposal): boolean {
     if (period.role !== 'following' || isOfLaterTerm || servingSince(period) === undefined) return false;
     return at <= lastContactIn(period, limitsOf(member).timeoutMs);
   });
+}
+
+/** Whether a server already served in a later term when a proposal was logged. */
+function servesInLaterTerm({ periods }: Member, { at, term }: Proposal): boolean {
+  const period = periods[firstIndexWhere(periods, ({ from }) => from > at) - 1];
+  const since = period && servingSince(period);
+  return since !== undefined && since <= at && (period?.epoch ?? -Infinity) > (term.epoch ?? Infinity);
 }
 
 /** A follower that timed out last heard from its leader one timeout earlier. */

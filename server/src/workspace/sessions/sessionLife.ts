@@ -88,7 +88,7 @@ function doubtFromOutcome({ kind, member, at }: LifeStep, ensemble: Ensemble): L
     : { isCertain: outcome.tookEffect === 'no', text: outcome.reason };
 }
 
-/** Doubts an expiry if another server still has the session afterwards. A refusal of the session ends the doubt. */
+/** Doubts an expiry if another server still has the session afterwards. A later term's refusal ends the doubt. */
 function doubtFromLaterStep(step: LifeStep, steps: readonly LifeStep[]): LifeStep['doubt'] {
   if (step.kind !== 'expired' || step.doubt?.isCertain) return step.doubt;
   const later = steps.find(
@@ -100,7 +100,7 @@ function doubtFromLaterStep(step: LifeStep, steps: readonly LifeStep[]): LifeSte
   );
   if (!later) {
     const next = steps.find(({ kind, at }) => at > step.at && (kind === 'refused' || EXPIRY.has(kind)));
-    return next?.kind === 'refused' ? undefined : step.doubt;
+    return next?.kind === 'refused' && !isInSameTerm(step, next) ? undefined : step.doubt;
   }
   const aliveText = t(
     '{0} still had the session {1} later',
@@ -113,6 +113,13 @@ function doubtFromLaterStep(step: LifeStep, steps: readonly LifeStep[]): LifeSte
     : t('{0}, so the expiry may not have been committed', aliveText);
   return { isCertain: false, text };
 }
+
+/** Whether one server logged two steps in one term. A leader refuses a session as soon as it has proposed the close. */
+const isInSameTerm = (first: LifeStep, second: LifeStep): boolean =>
+  first.member === second.member &&
+  !first.member?.periods.some(
+    ({ from, servingFrom }) => from > first.at && (servingFrom ?? Infinity) <= second.at,
+  );
 
 /** Whether a step shows that the session is alive. A reconnection does not if it is refused. */
 function showsAlive(step: LifeStep, steps: readonly LifeStep[]): boolean {
