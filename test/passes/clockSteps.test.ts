@@ -37,6 +37,14 @@ describe('clock steps within a file', () => {
     );
   });
 
+  it('are found where a quiet log has only one burst of records before it catches up', () => {
+    const before = every(0, 60_000, 200);
+    const burst = every(40_000, 40_099, 1);
+    assert.deepEqual(stepsAmong([...before, ...burst, 70_000]), ['301: -20000']);
+    assert.deepEqual(stepsAmong([...before, ...burst, 60_001]), [], 'current records follow late ones');
+    assert.deepEqual(stepsAmong([...before, ...burst.slice(0, 10), 70_000]), [], 'few records may be late');
+  });
+
   it('are not found where threads log out of order, or log late after a pause', () => {
     assert.deepEqual(stepsAmong([0, 40, 20, 60, 43, 90]), []);
     const pause = [...every(0, 5_000, 100), 17_900, 5_010, 5_010, 5_011, 17_901, 5_012, 5_012];

@@ -29,6 +29,8 @@ const MIN_SPREAD_MS = 500;
 const ENOUGH_SPREAD_MS = 5_000;
 /** Records that end a file this far behind need only differ in time. After late records, current ones would follow. */
 const MIN_FINAL_DROP_MS = 5_000;
+/** A pause holds up one record for each thread. This many before a silence count like those that end a file. */
+const MIN_BURST_RECORDS = 50;
 /** How many of the newest steps are kept. */
 const MAX_STEPS = 1_000;
 
@@ -57,7 +59,9 @@ export class StepSearch {
       return;
     }
     if (at > this.#max - CAUGHT_UP_MS) {
-      if (!this.#confirmStep(Math.max(MIN_SPREAD_MS, (this.#max - this.#dropTo) / 4))) this.#dropTo = NaN;
+      const isBurst = this.#count >= MIN_BURST_RECORDS && at - this.#max >= MIN_FINAL_DROP_MS;
+      const spread = isBurst ? this.#finalSpread : Math.max(MIN_SPREAD_MS, (this.#max - this.#dropTo) / 4);
+      if (!this.#confirmStep(spread)) this.#dropTo = NaN;
       this.add(at, line, byteOffset);
       return;
     }
@@ -76,9 +80,13 @@ export class StepSearch {
   }
 
   finish(): readonly StepBack[] {
-    if (this.#dropTo === this.#dropTo)
-      this.#confirmStep(this.#max - this.#highest >= MIN_FINAL_DROP_MS ? 1 : MIN_SPREAD_MS);
+    if (this.#dropTo === this.#dropTo) this.#confirmStep(this.#finalSpread);
     return this.#steps;
+  }
+
+  /** The time that the records after a drop must span, if no current record follows them. */
+  get #finalSpread(): number {
+    return this.#max - this.#highest >= MIN_FINAL_DROP_MS ? 1 : MIN_SPREAD_MS;
   }
 
   #beginDrop(at: number, line: number, byteOffset: number): void {
