@@ -93,7 +93,7 @@ export const HAS_EPOCH: ReadonlySet<RolePeriod['role']> = new Set(['following', 
 /** A server's role when its logs end. */
 export interface FinalRole {
   readonly period: RolePeriod;
-  /** If that is `down` or a brief election: the role that it had before. */
+  /** The role before, if `period` is `down` or a brief election. */
   readonly previous: RolePeriod | undefined;
 }
 

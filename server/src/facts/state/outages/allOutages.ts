@@ -27,9 +27,11 @@ export async function findAllOutages(
 ): Promise<{ outages: ServerOutage[]; notes: string[] }> {
   const ofRoles = outagesIn(cluster).outages;
   const stalls = await findStalls(cluster, ofRoles);
-  const isEndOfStall = ({ lostRole, nextRole }: ServerOutage): boolean =>
-    stalls.some((stall) => stall.lostRole === lostRole && stall.nextRole === nextRole);
-  const outages = [...ofRoles.filter((outage) => !isEndOfStall(outage)), ...stalls];
+  // A stall that ends a term includes the outage after it.
+  const endedTerms = new Set(
+    stalls.flatMap(({ lostRole, nextRole }) => (lostRole === nextRole ? [] : lostRole)),
+  );
+  const outages = [...ofRoles.filter(({ lostRole }) => !endedTerms.has(lostRole)), ...stalls];
   const { dropouts, notes } = await readDropouts(cluster);
   const unexplained: Dropout[] = [];
   for (const dropout of dropouts)
@@ -40,8 +42,9 @@ export async function findAllOutages(
     const isEndInDoubt = outage.isOpen
       ? isServedAfterExit(cluster)
       : await endsInStalledSync(outage, cluster);
+    if (!isEndInDoubt) return outage;
     const { isOpen: _isOpen, ...rest } = outage;
-    return isEndInDoubt ? ({ ...rest, isEndUnknown: true } as const) : outage;
+    return { ...rest, isEndUnknown: true } as const;
   });
   return { outages: all.sort((a, b) => a.to - b.to), notes };
 }

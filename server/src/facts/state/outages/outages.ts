@@ -58,7 +58,7 @@ export interface ServerOutage extends Interval {
   readonly silentSince?: Instant;
   /** True if it may have been frozen in that silence, so that its role proves nothing meanwhile. */
   readonly isSilenceSuspect?: boolean;
-  /** Set if the server lost no role, and the outage is this pause or fsync itself. */
+  /** Set if the outage began with this pause or fsync, after which the server still had its role. */
   readonly stall?: { readonly pause?: ServerPause; readonly fsync?: TroubleMessage };
   /**
    * The connections that any learner lost at that time, if no role shows the outage. Outages that began together

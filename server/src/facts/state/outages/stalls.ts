@@ -30,7 +30,7 @@ export async function findStalls(
         t('Only the last {0} stalls of {1} are listed.', MAX_STALLS, serverName(server)),
       ),
     );
-  stalls.push(...(await leadersFrozenToo(cluster, knownOutages)));
+  stalls.push(...(await stallsOfLeaders(cluster, knownOutages)));
   const hasServerLogs = cluster.servers.length > 0;
   for (const pause of await pausesOfGcOnlyServers(cluster)) {
     const { server, from, to } = pause;
@@ -44,11 +44,10 @@ export async function findStalls(
 }
 
 /**
- * Finds leaders that froze together with their followers. Such a leader keeps its role if the followers
- * resume before its next quorum check. One that hardly runs may also notice late that they have left. Its outage then
- * lasts until it rejoins.
+ * Finds leaders that stalled, and did not step down as they resumed. Either the followers froze too, and resumed
+ * before its next quorum check, or it hardly runs, and notices late that they have left. It is then out until it rejoins.
  */
-async function leadersFrozenToo(
+async function stallsOfLeaders(
   cluster: Cluster,
   knownOutages: readonly ServerOutage[],
 ): Promise<ServerOutage[]> {
