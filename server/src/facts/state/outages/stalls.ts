@@ -3,7 +3,6 @@ import { firstIndexWhere } from '../../../log/bisect.ts';
 import { type Interval, shift } from '../../../log/instant.ts';
 import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
 import { type Cluster, periodAt, type Server, type ServerPause } from '../../cluster.ts';
-import { messagesOf } from '../../messages/messages.ts';
 import { serverName } from '../../names.ts';
 import { keepNewest } from '../../omissions.ts';
 import { explainsOutage, pausesOfGcOnlyServers } from '../../pauses/gcOnlyServers.ts';
@@ -73,7 +72,7 @@ async function stallsOfLeaders(
     if (!period || period.to <= pause.to + keptMs) continue;
     const hasTimedOutOnResume = pause.isLowerBound === true && timedOutAt !== undefined;
     if (pause.to - pause.from <= server.timeoutMs && !hasTimedOutOnResume) continue;
-    const end = (await isLeftAlone(pause, period, cluster))
+    const end = isLeftAlone(pause, period, cluster)
       ? outageAfter(period, server, cluster)
       : { server, to: pause.to, lostRole: period, nextRole: period };
     stalls.push({ ...end, from: pause.from, stall: { pause } });
@@ -81,8 +80,8 @@ async function stallsOfLeaders(
   return stalls;
 }
 
-/** Whether a leader lost its quorum during a pause, and no learner came back in that term. */
-async function isLeftAlone(pause: ServerPause, term: RolePeriod, cluster: Cluster): Promise<boolean> {
+/** Whether a leader lost its quorum during a pause, and did not get it back in that term. */
+function isLeftAlone(pause: ServerPause, term: RolePeriod, cluster: Cluster): boolean {
   const mayFollow = (period: RolePeriod): boolean =>
     period.role === 'unknown' ||
     (period.role === 'following' && (leadershipFollowedIn(period, cluster)?.period ?? term) === term);
@@ -90,9 +89,7 @@ async function isLeftAlone(pause: ServerPause, term: RolePeriod, cluster: Cluste
     const periods = periodsEndingAfter(member, pause.to, term.to);
     return member !== pause.server && periods.length > 0 && !periods.some(mayFollow);
   });
-  if (!lacksQuorumWithout(lost, pause.to, cluster)) return false;
-  const joins = await messagesOf(pause.server, ['learner-connected'], { from: pause.to, to: term.to });
-  return joins.length === 0;
+  return lacksQuorumWithout(lost, pause.to, cluster);
 }
 
 /** Returns the outage with which a term ends. Its end is unknown if the logs end first. */
