@@ -36,6 +36,10 @@ export default async (open) => {
     await askInPick(workbench);
     await editPrompt(workbench);
     await clickButton(workbench, 'Put in Chat');
+    const warning = workbench.page.locator('.monaco-dialog-box', { hasText: 'can read your logs, unmasked' });
+    await warning.waitFor();
+    await workbench.screenshot('ask-chat-warning');
+    await warning.getByRole('button', { name: 'Put in Chat' }).click();
     // The oldest VS Code has the chat's command, but no chat without an extension that provides one.
     if (!workbench.isLatest) return await assertCopied(workbench);
     await assertUnsentInChat(workbench);

@@ -34,6 +34,19 @@ const SECRETS: Readonly<Record<string, readonly string[]>> = {
     'X-Vault-Token: «tulip»',
     '{"X-Vault-Token":«["tulip"]»}',
   ],
+  'to the end of its value': [
+    'Login with password=«correct horse staple»',
+    'db.password: «correct horse staple», retrying',
+    'password=«correct horse» user=app',
+    'it logged “token = «two words»”.',
+  ],
+  "in a database's address and in SQL": [
+    'Cannot open app:«Tr0ub4dor3»@tcp(db:3306)/shop',
+    'dsn=app:«p@ss:word»@unix(/run/mysql.sock)/shop',
+    "CREATE USER 'app'@'%' IDENTIFIED BY «'two words'»;",
+    "alter user app identified with caching_sha2_password by «'tulip'»",
+    "ALTER ROLE app WITH ENCRYPTED PASSWORD «'tulip'»",
+  ],
   'after any separator': [
     'docker run -e ZOO_SERVER_PASSWORDS=«one,two» zookeeper',
     '-Dzookeeper.ssl.keyStore.password=«tulip» -jar x.jar',

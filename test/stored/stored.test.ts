@@ -22,8 +22,12 @@ after(() => servers.close());
 const END_LENGTH = 24;
 const lettersOf = (text: string): string => text.replaceAll(/&\w+;|[^a-z\d]/gi, '');
 
+/** Returns the first folder or file below an input. Several hosts may have equal lines. */
+const topNameOf = (uri: string): string | undefined => uri.split(`/${FOLDER_NAME}/`)[1]?.split(/%21|[/#]/)[0];
+
 /** A file keeps its line numbers. A converted or restored log has the line's time, and the end of its text. */
 function isSameLine(note: StoredNote, uri: string, line: number, text: string): boolean {
+  if (topNameOf(note.file) !== topNameOf(uri)) return false;
   const isConverted = note.file !== fileOf(uri) || uri.includes('%21/');
   if (!isConverted) return line === note.line;
   const time = /\d\d:\d\d:\d\d(?:.\d{3})?/.exec(note.text)?.[0] ?? '';

@@ -198,7 +198,6 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.noteEntry,
     ourRequests.notesFormat,
     ourRequests.appendToNotes,
-    ourRequests.editSetting,
     bundleRequests.close,
     bundleRequests.isCollected,
     bundleRequests.readLog,

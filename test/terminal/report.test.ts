@@ -2,6 +2,8 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import * as fc from 'fast-check';
+import { isUnchangedReport } from '../../server/src/features/report/checksum.ts';
 import type { Report } from '../../server/src/protocol/report.ts';
 import { incident, ServerLog } from '../support/ensemble.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -150,7 +152,7 @@ describe('log-lens report', () => {
       [code, err.split('\n').at(-2)],
       [
         2,
-        `log-lens: --output ${withSlashes(file)}: the file exists, and is not a report. Choose another name`,
+        `log-lens: --output ${withSlashes(file)}: the file exists, and is not an unchanged report. Choose another name, or delete it`,
       ],
     );
     assert.equal(readFileSync(file, 'utf8'), quiet);
@@ -179,6 +181,31 @@ describe('--output', () => {
       assert.deepEqual([await write(output.at(name)), await write(output.at(name))], [0, 0], name);
   });
 
+  it('replaces a report in another language', NEEDS_SHELL, async () => {
+    const file = new LogFolder({}).at('report.md');
+    await shell(`log_lens report "${folder.path}" --output "${file}" --language zh-cn`);
+    assert.match(readFileSync(file, 'utf8'), /附录/);
+    assert.equal(await write(file), 0);
+  });
+
+  it('sees any edit of one byte, in every format', async () => {
+    const output = new LogFolder({});
+    for (const name of ['report.md', 'report.html', 'report.json']) {
+      await write(output.at(name));
+      const report = readFileSync(output.at(name));
+      assert.ok(isUnchangedReport(report), name);
+      const offsets = fc.oneof(
+        fc.nat(report.length - 1),
+        fc.nat(120).map((back) => report.length - back),
+      );
+      const edits = fc.property(offsets, fc.nat(1), fc.uint8Array({ maxLength: 1 }), (at, removed, added) => {
+        const edited = Buffer.concat([report.subarray(0, at), added, report.subarray(at + removed)]);
+        assert.equal(isUnchangedReport(edited), edited.equals(report));
+      });
+      await fc.assert(edits, { seed: Number(process.env['SEED'] ?? 1), numRuns: 1_000 });
+    }
+  });
+
   it('leaves any other file alone', async () => {
     const output = new LogFolder({});
     await write(output.at('report.md'));
@@ -188,6 +215,10 @@ describe('--output', () => {
       'post-mortem.md': '# Outage\n\n3 May · storage\n\n## Appendix\n\n### Who was paged\n',
       'pasted-report.md': `# Outage\n\nTwo days of notes.\n\nThen:\n\n${report}`,
       'continued-report.md': `${report}\n[server 1](zk-1/zookeeper.log#L3)\n\`\`\`\nA line\n\`\`\`\n`,
+      'concluded.md': `${report}\n## Our conclusions\n`,
+      'corrected.md': report.replace('# ', '# Draft: '),
+      'without-checksum.md': report.replace(/\n<!--.*\n$/, ''),
+      'with-appendix.md': '# Postmortem\n\n2026-03-02, storage\n\n## Appendix\n\nSee the ticket.\n',
       'index.html': '<!doctype html>\n<title>Runbook</title>\n',
       'package.json': '{}\n',
     };

@@ -9,21 +9,34 @@ import { type LineArgument, lineOfArgument, requestLogLine } from './logLine.ts'
 
 const STATUS_MESSAGE_MS = 5_000;
 
+/** What the user has typed about some lines. */
+interface Draft {
+  readonly place: string;
+  comment: string;
+}
+
+/** The last note that could not be written. The next attempt on the same lines begins with its comment. */
+let unsaved: Draft | undefined;
+
 /** Runs "Add to Notes": appends the selected lines and a comment to the user's Markdown notes. */
 export async function addToNotes(services: Services, argument: LineArgument): Promise<void> {
   const { server, notes } = services;
   const ranges = rangesOf(services, argument);
   const log = vscode.Uri.parse((await requestLogLine(services, argument)).uri);
+  const place = JSON.stringify(ranges);
+  const draft = unsaved?.place === place ? unsaved : { place, comment: '' };
   let file = (await chosenNotes(services)) ?? (await chooseNotes(services, log));
-  let comment = file && (await askForComment(file));
-  while (comment === OTHER_FILE) {
+  let action = file && (await askForComment(file, draft));
+  while (action === 'other-file') {
     file = await chooseNotes(services, log);
-    comment = file && (await askForComment(file));
+    action = file && (await askForComment(file, draft));
   }
-  if (!file || comment === undefined) return;
-  const params: NoteEntryParams = { notesUri: file.toString(), ranges, comment };
+  if (!file || !action) return;
+  unsaved = draft;
+  const params: NoteEntryParams = { notesUri: file.toString(), ranges, comment: draft.comment };
   const entries = await (await server.client()).sendRequest<string>(requests.noteEntry, params);
   await appendToNotes(services, file, entries);
+  unsaved = undefined;
   await notes.useFile(file);
   vscode.window.setStatusBarMessage(
     `$(check) ${escapeLabel(t('Added to {0}', nameOf(file)))}`,
@@ -57,17 +70,23 @@ function rangesOf(services: Services, argument: LineArgument): NoteEntryParams['
   return location ? [{ ...location, endLine: location.line }] : [];
 }
 
-const OTHER_FILE = Symbol('another file');
+type Action = 'add' | 'other-file';
 
-function askForComment(file: vscode.Uri): Promise<string | typeof OTHER_FILE | undefined> {
+/** Lets the user edit the comment of a draft. Undefined if they cancel. */
+function askForComment(file: vscode.Uri, draft: Draft): Promise<Action | undefined> {
   const input = vscode.window.createInputBox();
   input.title = t('Add to {0}', nameOf(file));
   input.placeholder = t('Comment (optional)');
+  input.value = draft.comment;
   input.ignoreFocusOut = true;
   input.buttons = [{ iconPath: new vscode.ThemeIcon('go-to-file'), tooltip: t('Another File…') }];
-  return new Promise<string | typeof OTHER_FILE | undefined>((resolve) => {
-    input.onDidAccept(() => resolve(input.value));
-    input.onDidTriggerButton(() => resolve(OTHER_FILE));
+  return new Promise<Action | undefined>((resolve) => {
+    const end = (action: Action): void => {
+      draft.comment = input.value;
+      resolve(action);
+    };
+    input.onDidAccept(() => end('add'));
+    input.onDidTriggerButton(() => end('other-file'));
     input.onDidHide(() => resolve(undefined));
     input.show();
   }).finally(() => input.dispose());

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type CorrelateParams, type PromptSubject, requests, type Surroundings } from '#protocol';
+import { type CorrelateParams, type PromptSubject, requests } from '#protocol';
 import { isHandledLog } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';
 import { withProgress } from '../connection/serverRequests.ts';
@@ -52,17 +52,25 @@ export async function copyPrompt(uri?: vscode.Uri): Promise<void> {
   showCopied();
 }
 
-/** Puts the text of a prompt's tab into the chat, unsent. */
+/** Puts the text of a prompt's tab into the chat, unsent. It first says what else the chat can read. */
 export async function putPromptInChat(uri?: vscode.Uri): Promise<void> {
   const document = await activatePrompt(uri);
   if (!document) return;
+  const copy = t('Copy Instead');
+  const detail = t(
+    "The chat's assistant can search and open the files of this window, also in Ask mode, and the prompt names them. The chat also attaches the active file. To pass on only this text, copy it into an assistant outside VS Code.",
+  );
+  const chosen = await vscode.window.showWarningMessage(
+    t('The chat can read your logs, unmasked.'),
+    { modal: true, detail },
+    copy,
+    t('Put in Chat'),
+  );
+  if (chosen === undefined) return;
+  if (chosen === copy) return copyPrompt(document.uri);
   // The chat attaches this file, which must not have what the user deleted.
   await document.save();
   if ((await toChatOrClipboard(document.getText(), chatHost())) === 'clipboard') showCopied();
-  else
-    void vscode.window.showInformationMessage(
-      t('Send it before you return to a log. The chat attaches the active file, and a log is not masked.'),
-    );
 }
 
 export const hasChat = (): boolean => mayHaveChat(chatHost());
@@ -75,7 +83,7 @@ function subjectInEditor(services: Services): PromptSubject | undefined {
   // A search leaves a word selected, and its line alone would lack the other logs.
   const text = selection.isSingleLine && isHandledLog(document) ? undefined : selectedLines(editor);
   return text?.trim()
-    ? { lines: { source: 'selection', text }, surroundings: surroundingsOf(editor, text) }
+    ? { lines: { source: 'selection', text } }
     : { around: paramsAt(services, { uri: document.uri, line: selection.active.line }) };
 }
 
@@ -97,17 +105,3 @@ const chatHost = (): ChatHost => ({
       .map((document) => document.getText()),
   copy: (text) => vscode.env.clipboard.writeText(text),
 });
-
-/** A pod's description has fewer lines. */
-const SURROUNDING_LINES = 2_000;
-
-function surroundingsOf({ document, selection }: vscode.TextEditor, text: string): Surroundings {
-  const linesBetween = (from: number, to: number): string[] =>
-    Array.from({ length: to - from }, (_, index) => document.lineAt(from + index).text);
-  const first = selection.start.line;
-  const end = first + text.trimEnd().split('\n').length;
-  return {
-    above: linesBetween(Math.max(0, first - SURROUNDING_LINES), first),
-    below: linesBetween(end, Math.min(document.lineCount, end + SURROUNDING_LINES)),
-  };
-}

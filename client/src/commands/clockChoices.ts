@@ -32,16 +32,10 @@ export function measuredChoices(
   files: ChosenFiles,
   { zones, clockOffsets }: LogSettings,
 ): ClockChoice[] {
-  const node = nodes.find(({ logs }) => {
-    const own = new Set(logs.map(({ uri }) => uri));
-    return files.uris.every((uri) => own.has(uri.toString()));
-  });
+  const node = serverOf(nodes, files);
   if (!node) return [];
   const name = escapeLabel(node.myid === undefined ? node.node : `${node.myid} · ${node.node}`);
-  const keys = serverSettingsKeys(
-    node.node,
-    node.logs.map((log) => log.uri),
-  );
+  const keys = keysOf(node);
   const measuredZone = node.zoneTold;
   // `byMs` is the difference between the measured time zone and the assumed one.
   if (measuredZone && measuredZone.byMs !== 0)
@@ -74,7 +68,7 @@ export function measuredChoices(
         Promise.resolve({
           changed: {
             clockOffsets: {
-              ...omitKeys(clockOffsets, keys),
+              ...omitKeys(files.set(clockOffsets), keys),
               ...Object.fromEntries(
                 keys.map((settingKey) => [settingKey, `${offset >= 0 ? '+' : ''}${offset}ms`]),
               ),
@@ -90,18 +84,44 @@ export function measuredChoices(
         }),
     });
   else choices.push({ label: `$(info) ${name}: ${escapeLabel(node.words)}` });
-  const configuredKeys = keys.filter((settingKey) => settingKey in clockOffsets);
-  if (configuredKeys.length > 0)
-    choices.push({
-      label: `$(discard) ${t('Remove the clock offset of {0}', name)}`,
-      description: clockOffsets[configuredKeys[0] ?? ''] ?? '',
-      apply: () =>
-        Promise.resolve({
-          changed: { clockOffsets: omitKeys(clockOffsets, keys) },
-          message: t('The clock offset of {0} was removed.', name),
-        }),
-    });
   return choices;
+}
+
+const serverOf = (nodes: readonly NodeClock[], files: ChosenFiles): NodeClock | undefined =>
+  nodes.find(({ logs }) => {
+    const own = new Set(logs.map(({ uri }) => uri));
+    return files.uris.every((uri) => own.has(uri.toString()));
+  });
+
+const keysOf = ({ node, logs }: NodeClock): string[] =>
+  serverSettingsKeys(
+    node,
+    logs.map(({ uri }) => uri),
+  );
+
+/** Returns the choices that remove the stored offset of some files, and that of their server. */
+export function removalChoices(
+  nodes: readonly NodeClock[],
+  files: ChosenFiles,
+  { clockOffsets }: LogSettings,
+): ClockChoice[] {
+  const choice = (name: string, offset: string, remaining: LogSettings['clockOffsets']): ClockChoice => ({
+    label: `$(discard) ${t('Remove the clock offset of {0}', escapeLabel(name))}`,
+    description: offset,
+    apply: () =>
+      Promise.resolve({
+        changed: { clockOffsets: remaining },
+        message: t('The clock offset of {0} was removed.', name),
+      }),
+  });
+  const node = serverOf(nodes, files);
+  const keys = node ? keysOf(node) : [];
+  const ofServer = keys.map((key) => clockOffsets[key]).find((offset) => offset !== undefined);
+  const ofFiles = files.get(clockOffsets);
+  return [
+    ...(ofFiles === undefined ? [] : [choice(files.name, ofFiles, files.set(clockOffsets))]),
+    ...(node && ofServer !== undefined ? [choice(node.node, ofServer, omitKeys(clockOffsets, keys))] : []),
+  ];
 }
 
 /**

@@ -10,6 +10,7 @@ export const ASK_ASSISTANT = 'logLens.askAssistant';
 export const COPY_PROMPT = 'logLens.copyPrompt';
 export const PROMPT_TO_CHAT = 'logLens.putPromptInChat';
 export const OPEN_LINE = 'logLens.openLine';
+export const OPEN_NOTED_LINE = 'logLens.openNotedLine';
 export const CORRELATE_TIME = 'logLens.correlateAroundTime';
 export const NEXT_LOG = 'logLens.nextCorrelatedLog';
 export const PREVIOUS_LOG = 'logLens.previousCorrelatedLog';

@@ -37,6 +37,7 @@ import type { LineArgument } from './logLine.ts';
 import { openAroundThisTime, showInWholeLog, stepSlice } from './openAroundThisTime.ts';
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
 import { chooseSample, openSample } from './openSample.ts';
+import { openNotedLine } from './openNotedLine.ts';
 import { saveReport, saveReportAbout } from './saveReport.ts';
 import { setClock } from './setClock.ts';
 import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
@@ -114,6 +115,7 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
   [ids.NEXT_WARNING]: (services) => goToWarning(services, 'later'),
   [ids.PREVIOUS_WARNING]: (services) => goToWarning(services, 'earlier'),
   [ids.ADD_TO_NOTES]: atCursor(addToNotes),
+  [ids.OPEN_NOTED_LINE]: openNotedLine,
   [ids.TOGGLE_FOLLOW]: (services) => services.follow.toggle(),
   [ids.TOGGLE_COMPACT]: (services) => services.compact.toggle(),
   [ids.TOGGLE_WORD_WRAP]: (services) => services.compact.toggleWordWrap(),

@@ -3,8 +3,8 @@ import * as vscode from 'vscode';
 import { parseBundleUri } from '#protocol';
 import { escapeNotification } from '../views/labels.ts';
 import type { Services } from '../services.ts';
+import { type Entries, storedEntries, storeEntries, type Undo } from '../settings/storeSettings.ts';
 import { repeatCorrelation } from './correlatedLogs.ts';
-import { type Entries, storedEntries, storeEntries } from './storeSettings.ts';
 
 /** The configured time zones, clock offsets and servers, by pattern. */
 export interface LogSettings {
@@ -41,16 +41,16 @@ export async function changeLogSettings(
   services: Services,
   { changed, message }: SettingsChange,
 ): Promise<void> {
-  const changes = differences(logSettings(), changed);
-  const reversals = changes.map(reversalOf);
-  await store(services, changes);
-  const undo = t('Undo');
-  if ((await vscode.window.showInformationMessage(escapeNotification(message), undo)) === undo)
-    await store(services, reversals);
+  const undos: Undo[] = [];
+  for (const entries of differences(logSettings(), changed)) undos.unshift(await storeEntries(entries));
+  await refreshViews(services);
+  const button = t('Undo');
+  if ((await vscode.window.showInformationMessage(escapeNotification(message), button)) !== button) return;
+  for (const undo of undos) await undo();
+  await refreshViews(services);
 }
 
-async function store(services: Services, changes: readonly Entries[]): Promise<void> {
-  for (const entries of changes) await storeEntries(services.server, entries);
+async function refreshViews(services: Services): Promise<void> {
   services.page.refreshFiles();
   await refreshCorrelation(services);
 }
@@ -66,22 +66,13 @@ function differences(before: LogSettings, changed: Partial<LogSettings>): Entrie
     // An entry that was made without a workspace also applies in one.
     const global = isGlobal ? {} : (storedEntries(name, true) ?? {});
     const removed = keys.filter((key) => key in global && !(key in after));
+    const own = storedEntries(name, isGlobal) ?? {};
     return [
       { name, isGlobal: true, values: valuesOf(removed) },
-      { name, isGlobal, values: valuesOf(keys) },
+      { name, isGlobal, values: valuesOf(keys.filter((key) => key in after || key in own)) },
     ];
   });
   return all.filter(({ values }) => Object.keys(values).length > 0);
-}
-
-/** Returns what a settings file has now for the keys of a change. */
-function reversalOf({ name, isGlobal, values }: Entries): Entries {
-  const stored = storedEntries(name, isGlobal);
-  return {
-    name,
-    isGlobal,
-    values: Object.fromEntries(Object.keys(values).map((key) => [key, stored?.[key]])),
-  };
 }
 
 /**

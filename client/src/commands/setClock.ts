@@ -1,11 +1,18 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import type { ListedFile } from '#protocol';
+import type { ClocksAnswer, ListedFile } from '#protocol';
 import { escapeLabel } from '../views/labels.ts';
 import { requestClocks } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';
 import { chooseFiles, type ChosenFiles, type FilesArgument, isSelection } from './chooseFiles.ts';
-import { type ClockChoice, measuredChoices, offsetChoice, zoneChange, zoneChoices } from './clockChoices.ts';
+import {
+  type ClockChoice,
+  measuredChoices,
+  offsetChoice,
+  removalChoices,
+  zoneChange,
+  zoneChoices,
+} from './clockChoices.ts';
 import { changeLogSettings, logSettings } from './logSettings.ts';
 
 /**
@@ -52,19 +59,16 @@ async function pickChoice(
   pick.matchOnDescription = true;
   // The user may want to look at the log before choosing.
   pick.ignoreFocusOut = true;
-  const show = (
-    measured: readonly ClockChoice[],
-    isBusy: boolean,
-    listed: readonly ListedFile[] = [],
-  ): void => {
-    pick.items = keepingTakers([...measured, offsetChoice(files, settings), ...zonesFor(listed)], pick.value);
+  const show = (measured: readonly ClockChoice[], isBusy: boolean, answer?: ClocksAnswer): void => {
+    const offsets = [...removalChoices(answer?.nodes ?? [], files, settings), offsetChoice(files, settings)];
+    pick.items = keepingTakers([...measured, ...offsets, ...zonesFor(answer?.files ?? [])], pick.value);
     pick.busy = isBusy;
     // While measuring, the first row is selected, and Enter does nothing on it.
     pick.activeItems = pick.items.filter(({ apply }) => isBusy || apply).slice(0, 1);
   };
   show([{ label: `$(sync~spin) ${t('Comparing clocks using the messages between servers…')}` }], true);
   const measuring = requestClocks(services.server, stop.token).then(
-    (answer) => show(measuredChoices(answer, files, settings), false, answer.files),
+    (answer) => show(measuredChoices(answer, files, settings), false, answer),
     () =>
       show(
         [

@@ -6,8 +6,8 @@ import type { ServerProcess } from '../connection/languageClient.ts';
 import { editorLineOf } from '../navigation/openAt.ts';
 import { showsRecord } from './allLogs/layout.ts';
 import { type AllLogs, isAllLogs } from './allLogs/view.ts';
-import { archiveLinks } from './archiveLinks.ts';
 import type { IncidentsView } from './incidents/view.ts';
+import { noteLinks } from './noteLinks.ts';
 
 const FILE_KEY = 'notesFile';
 /** Notes are read again after typing has paused for this long. */
@@ -60,7 +60,7 @@ export class NotedLines implements vscode.Disposable {
       this.#changed,
       this.#style,
       this.#goneStyle,
-      vscode.languages.registerDocumentLinkProvider('markdown', archiveLinks),
+      vscode.languages.registerDocumentLinkProvider('markdown', noteLinks),
       server.onDidChangeLogs(({ replaced }) => {
         if (replaced === undefined) return;
         // The next renewal finds the lines in the rotated file.

@@ -201,11 +201,14 @@ export function explainLines(records: readonly LooseRecord[], document: string):
     } else if ((isRelevant || record.writer) && isWarning(record)) {
       const meaning = meaningOf(record, last);
       const reason = harmlessReason(record);
-      const quote = quoteLog((reason ?? record.known) ? record.message : last);
+      const text = (reason ?? record.known) ? record.message : last;
+      // These notes are also in prompts and reports.
+      const quote =
+        (reason ?? meaning) || record.isQuotable ? quoteLog(text) : t('Line {0}', record.line + 1);
       hasUnknown ||= !reason && !meaning;
       // Lines that differ only in their numbers share one note.
       notes.set(
-        quote.replaceAll(/\d+/g, ''),
+        text.replaceAll(/\d+/g, ''),
         reason
           ? t('{0} is harmless. {1}', quote, reason)
           : t('{0}: {1}', quote, meaning ?? t('This message is not known, so it may or may not matter.')),

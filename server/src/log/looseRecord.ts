@@ -14,6 +14,8 @@ export interface LooseRecord {
   readonly message: string;
   /** Without a logged level, `ERROR` if the text reads like an error. Undefined for prose and code. */
   readonly level: Level | undefined;
+  /** Whether each line is a dated one, a stack trace or a known message. Any other text must not be quoted. */
+  readonly isQuotable: boolean;
   /** Set if the reader of that kind of log knows it. */
   readonly writer: 'server' | 'client' | undefined;
   /** The id of the server that wrote it, if the line has it. */

@@ -10,7 +10,8 @@ interface SecretForm {
   readonly before: RegExp;
   /** Matches the secret, which starts where `before` ends. */
   readonly value: RegExp;
-  readonly condition?: (before: RegExpExecArray) => boolean;
+  /** `original` is the text before any form was applied. */
+  readonly condition?: (before: RegExpExecArray, original: string) => boolean;
 }
 
 // A value never crosses a line end, or the ” that ends a quotation in one of our sentences. Its closing quote
@@ -280,6 +281,18 @@ const WEBHOOKS = [
   String.raw`events\.(?:eu\.)?pagerduty\.com/(?:integration|x-ere)/|/integration/(?=\w{32}/enqueue)`,
 ].join('|');
 
+/** A word that may continue a value. It is no option, path, field, arrow or bracket. */
+const LATER_WORD = String.raw`(?![-=→/|<>([{*“│…&]|PRIVATE KEY-|\S{1,20} \*{3}|\./|\S{1,200}=|\w{1,80}: )[^\s”]*[^\s”"'\`\\,;)\]}]`;
+
+/** Whether a masked value is a secret's, had no quotation marks, and is no argument, which a space would end. */
+function mayHaveLaterWords(match: RegExpExecArray, original: string): boolean {
+  const [before, name = ''] = match;
+  if (!isSecretName(name) || name.startsWith('-') || /(?:^| )--?[a-z]{1,20} $/.test(textBefore(match)))
+    return false;
+  const values = original.split(before).slice(1);
+  return values.some((value) => !/^(?:b?\\{0,3}["']|\[|\*{3})/.test(value));
+}
+
 const isGenerated = ([, value = '']: RegExpExecArray): boolean => !isPlainArgument(value, true);
 
 /** Message templates keep these secrets, because stored filters compare them. A new form belongs here. */
@@ -305,6 +318,17 @@ const FORMS_OUTSIDE_TEMPLATES: readonly SecretForm[] = [
   // Red Hat's subscriptions, and the cookie of a session.
   form(String.raw`\bactivation[_-]?keys?=|--activation-?keys? (?!-)`),
   form(String.raw`\bcookie: ?${QUOTE}?(?=[\w.-]{1,80}=)|\b(?:JSESSIONID|PHPSESSID)=`, /[^\s”"'\\]+/y),
+  // A database's address without a scheme, as Go writes it, and the password of an SQL account.
+  form(String.raw`(?<![\w.@:/-])[\w.-]{1,100}:(?!//)`, /[^\s”]{1,200}(?=@(?:tcp[46]?|unix)\()/y),
+  form(
+    String.raw`\b(?:identified (?:with \w{1,60} )?(?:by|as)(?: password)?|with (?:encrypted )?password) (?!\\')`,
+  ),
+  // The later words of a value without quotation marks. It ends at the next field or option.
+  form(
+    String.raw`${NAME}(?:${QUOTE}\]?)?[ \t]{0,80}[=:][ \t]{0,80}(?=\*{3}[ \t])`,
+    new RegExp(String.raw`\*{3}(?:[ \t]{1,8}${LATER_WORD}){1,40}`, 'y'),
+    mayHaveLaterWords,
+  ),
   // Solr's users with their passwords, from the first password on.
   form(
     String.raw`\bset-user${QUOTE}? ?[:=] ?\{ {0,8}(?:${QUOTE}?[\w.@-]{1,100}${QUOTE}? ?[:=] ?)?`,
@@ -327,7 +351,7 @@ function maskAndCount(
     for (let match; (match = before.exec(text));) {
       const start = before.lastIndex;
       NO_SECRET.lastIndex = value.lastIndex = start;
-      if (condition?.(match) === false || NO_SECRET.test(text) || !value.test(text)) continue;
+      if (condition?.(match, original) === false || NO_SECRET.test(text) || !value.test(text)) continue;
       result += text.slice(copied, start) + MASK;
       copied = before.lastIndex = value.lastIndex;
       count++;
@@ -346,6 +370,9 @@ export const maskSecrets = (text: string): string => maskSecretsExcept(undefined
 /** Like {@link maskSecrets}, but some names stay readable among the arguments of a command. */
 export const maskSecretsExcept = (names: KnownNames | undefined, text: string): string =>
   maskCommands(maskAndCount(text).text, names);
+
+/** Like {@link maskSecrets}, but leaves the other arguments of a command. */
+export const maskWrittenSecrets = (text: string): string => maskAndCount(text).text;
 
 /** Masks only the {@link FORMS}. For message templates, which stored filters compare, so they must not change. */
 export const maskNamedSecrets = (text: string): string => maskAndCount(text, FORMS).text;

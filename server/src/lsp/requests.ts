@@ -16,7 +16,6 @@ import { cutSlice, findFromSlice } from '../features/slices/slice.ts';
 import { withLargeLogsSliced } from '../features/slices/sliceLocations.ts';
 import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
 import { timelineLine } from '../features/timeline/timeline.ts';
-import { editCommentedSetting } from '../files/settingsFile.ts';
 import { findSubject } from '../files/subject.ts';
 import {
   type BundleParams,
@@ -34,7 +33,6 @@ import {
   type SubjectParams,
   type TimelineLineParams,
   type UpdateOptions,
-  type SettingsEdit,
 } from '../protocol/index.ts';
 import type { PageParams } from '../protocol/page.ts';
 import type { Handler } from './context.ts';
@@ -196,7 +194,6 @@ export const requests: Readonly<Record<string, Request>> = {
   [customRequests.noteEntry]: renewing(writeNote),
   [customRequests.notesFormat]: request(readNotesFormat),
   [customRequests.appendToNotes]: request(appendNote),
-  [customRequests.editSetting]: request((_, params: SettingsEdit) => editCommentedSetting(params)),
   [customRequests.timeline]: charged(readTimeline),
   [customRequests.charts]: charged(readCharts),
   [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>

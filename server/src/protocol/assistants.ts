@@ -7,13 +7,7 @@ export type PromptSubject =
   | { around: CorrelateParams }
   | { incident: Incident }
   | { problem: Problem; at?: number }
-  | { lines: ExplainParams; surroundings?: Surroundings };
-
-/** The lines of a document around a selection. They show whether it is part of a pod's description. */
-export interface Surroundings {
-  above: string[];
-  below: string[];
-}
+  | { lines: ExplainParams };
 
 /** A call of one of the tools for assistants. */
 export interface AskParams {

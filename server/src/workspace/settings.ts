@@ -16,6 +16,8 @@ export interface Settings {
   readonly offsets: readonly NodeSetting<number>[];
   /** The myid or name of each file's server, by the same patterns. It overrides every inference. */
   readonly servers: readonly NodeSetting<string>[];
+  /** The entries of those three whose values cannot be read, each with the name of its setting. */
+  readonly invalid: readonly NodeSetting<string>[];
   /** Whether proven clock offsets and steps are corrected. */
   readonly correctsClocks: boolean;
   /** Whether secrets are masked in output that is meant to be shared. */
@@ -40,6 +42,7 @@ export const DEFAULT_SETTINGS: Settings = {
   zones: [],
   offsets: [],
   servers: [],
+  invalid: [],
   correctsClocks: true,
   masksSecrets: true,
   lenses: false,
@@ -56,22 +59,25 @@ export function parseSettings(section: unknown): Settings {
   const fields = asRecord(root['timeline'])['fields'];
   const windowSeconds = Number(correlate['windowSeconds']);
   const maxPerLog = Number(correlate['maxPerLog']);
+  const invalid: NodeSetting<string>[] = [];
+  const entriesOf = <Value>(
+    name: string,
+    parse: (stored: unknown) => Value | undefined,
+  ): NodeSetting<Value>[] =>
+    Object.entries(asRecord(root[name])).flatMap(([pattern, stored]) => {
+      const value = parse(stored);
+      if (value !== undefined) return { pattern, value };
+      invalid.push({ pattern, value: `logLens.${name}` });
+      return [];
+    });
   return {
     scope: correlate['scope'] === 'open' ? 'open' : 'workspace',
     windowMs: windowSeconds > 0 ? windowSeconds * 1000 : DEFAULT_SETTINGS.windowMs,
     maxPerLog: maxPerLog >= 1 ? Math.floor(maxPerLog) : DEFAULT_SETTINGS.maxPerLog,
-    zones: Object.entries(asRecord(root['zones'])).flatMap(([pattern, name]) => {
-      const zone = typeof name === 'string' ? canonicalZone(name) : undefined;
-      return zone ? [{ pattern, value: zone }] : [];
-    }),
-    offsets: Object.entries(asRecord(root['clockOffsets'])).flatMap(([pattern, text]) => {
-      const value = parseOffset(String(text));
-      return value === undefined ? [] : [{ pattern, value }];
-    }),
-    servers: Object.entries(asRecord(root['servers'])).flatMap(([pattern, server]) => {
-      const value = typeof server === 'string' || typeof server === 'number' ? String(server).trim() : '';
-      return value === '' ? [] : [{ pattern, value }];
-    }),
+    zones: entriesOf('zones', (name) => (typeof name === 'string' ? canonicalZone(name) : undefined)),
+    offsets: entriesOf('clockOffsets', (text) => parseOffset(String(text))),
+    servers: entriesOf('servers', parseServer),
+    invalid,
     correctsClocks: root['correctClocks'] !== false,
     masksSecrets: root['maskSecrets'] !== false,
     lenses: asRecord(root['codeLens'])['enabled'] === true,
@@ -80,6 +86,11 @@ export function parseSettings(section: unknown): Settings {
       ? fields.filter((name) => typeof name === 'string')
       : DEFAULT_SETTINGS.charted,
   };
+}
+
+function parseServer(stored: unknown): string | undefined {
+  const name = typeof stored === 'string' || typeof stored === 'number' ? String(stored).trim() : '';
+  return name === '' ? undefined : name;
 }
 
 /** Parses `+120ms`, `-47.5s` or a bare number as milliseconds. Undefined for anything else. */

@@ -3,7 +3,7 @@ import { isLog, type LogFile, type Unusable } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { fileOf } from '../files/partAt.ts';
 import { openLogText } from '../files/recogniseLog.ts';
-import { withoutDescriptions } from '../files/reportedStates.ts';
+import { withoutDescriptions } from '../files/describedStates.ts';
 import { cached } from '../log/cached.ts';
 import type { LooseText, TextLine } from '../log/looseRecord.ts';
 import { Snapshot } from './snapshot.ts';

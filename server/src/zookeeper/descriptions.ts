@@ -1,4 +1,4 @@
-// Finds the descriptions of pods and containers in any text, also parts of one. They hold passwords in many places.
+// Finds the descriptions of pods and containers in a text, so that their readers can take the states from them.
 
 /** Some consecutive lines of a text. */
 export interface LineRange {
@@ -14,22 +14,20 @@ const STRUCTURE = /^(?:[[\]{}]+,?$|-(?: |$)|---$|"|(?!Caused by)[a-z][\w -]{0,60
 /** JSON without line breaks, which may also be a log's record. */
 const WHOLE_JSON = /^\[? ?\{ ?"/;
 
-/** Keys that open a part with variables, arguments or annotations. */
-const PRIVATE_PARTS =
-  /^(?:- )?(?:(?:env|environment|args|command|annotations|containers|initContainers):(?:$| ?[[{])|(?:Environment|Args|Command|Annotations|Containers):(?:\s|$))/;
-const PRIVATE_JSON_PARTS = /"(?:env|Env|Args|Cmd|Entrypoint|containers|initContainers)": ?\[/;
-/** What every object of Kubernetes has, and a variable as Docker lists it. */
-const OTHER_SIGNS = /^(?:- )?"?(?:apiVersion|resourceVersion)"?: |^"[A-Z][A-Z\d_]{0,100}=/;
-/** A variable as Kubernetes lists it. */
-const VARIABLE = /(?:^|[{ ])"?name"?: ?"?[\w.-]{1,200}"?[,\s]\s{0,80}"?value"?:/m;
+/** What has the states and events, in any syntax. */
+const STATES =
+  /^(?:(?:- )?(?:apiVersion|containerStatuses)|Containers|Events):(?:\s|$)|"(?:apiVersion|containerStatuses|OOMKilled)":/;
+/** The heading of a table of events. */
+const EVENTS_HEADING = /^(?:NAMESPACE +)?LAST SEEN +TYPE +REASON/;
 
-/** Lists the lines that are, or may be, a part of a description. */
+/** Lists the lines of each description. */
 export function findDescriptions(lines: readonly string[]): LineRange[] {
   const texts = lines.map((line) => line.replace(MARGIN, '').trimEnd());
   const found: LineRange[] = [];
   for (let from = 0; from < lines.length;) {
     const to = endOfStructure(lines, texts, from);
-    if (isDescription(texts.slice(from, to))) found.push({ from, to });
+    if (texts.slice(from, to).some((text) => STATES.test(text) || EVENTS_HEADING.test(text)))
+      found.push({ from, to });
     from = Math.max(to, from + 1);
   }
   return found;
@@ -38,6 +36,7 @@ export function findDescriptions(lines: readonly string[]): LineRange[] {
 /** Finds the end of the structured text that begins on a line. A value may have any text, but is indented. */
 function endOfStructure(lines: readonly string[], texts: readonly string[], from: number): number {
   if (WHOLE_JSON.test(texts[from] ?? '') && /[}\]]$/.test(texts[from] ?? '')) return from + 1;
+  if (EVENTS_HEADING.test(texts[from] ?? '')) return endOfTable(texts, from);
   let depth = Infinity;
   let to = from;
   for (; to < lines.length; to++) {
@@ -51,8 +50,10 @@ function endOfStructure(lines: readonly string[], texts: readonly string[], from
   return to;
 }
 
-export const marginOf = (line: string): string => MARGIN.exec(line)?.[0] ?? '';
+function endOfTable(texts: readonly string[], heading: number): number {
+  let to = heading + 1;
+  while (/ (?:Normal|Warning) /.test(texts[to] ?? '')) to++;
+  return to;
+}
 
-const isDescription = (texts: readonly string[]): boolean =>
-  texts.some((text) => PRIVATE_PARTS.test(text) || PRIVATE_JSON_PARTS.test(text) || OTHER_SIGNS.test(text)) ||
-  VARIABLE.test(texts.join('\n'));
+export const marginOf = (line: string): string => MARGIN.exec(line)?.[0] ?? '';

@@ -179,7 +179,7 @@ describe('the prompt has at most 12,000 characters, and counts what did not fit'
       [12_000, 'a line'],
       [50, 'long '.repeat(900)],
     ] as const) {
-      const prompt = await promptOfPaste(`${line}\n`.repeat(count));
+      const prompt = await promptOfPaste(`2026-03-02 10:01:00,000 INFO ${line}\n`.repeat(count));
       assert.ok(prompt.length <= MAX_LENGTH, `${prompt.length} characters`);
       const shown = rowsBelow(`\\d+ of the ${count} lines`, prompt).length;
       assert.ok(shown > 0 && prompt.includes(`\n${shown} of the ${count} lines`));
@@ -282,11 +282,11 @@ describe('the prompt of a long paste', () => {
     ).join('');
 
   it('keeps the errors, what a script printed and the end, also beyond 256 KiB', async () => {
-    const middle = `${error('10:01:00', 'No login with password=hunter2')}${TRACE}mount.sh: failed to attach\n`;
+    const middle = `${error('10:01:00', 'No login with password=hunter2')}${TRACE}mount.sh: /data: Permission denied\n`;
     const prompt = await promptOfPaste(`${chatter(4_000)}${middle}${chatter(300)}`);
     assert.match(
       prompt,
-      /^\d+ of the 4710 lines.*\n {2}stdin:4001 .*password=\*{3}\n[^]*Connection refused[^]*failed to attach[^]*Sent mail 299\n$/m,
+      /^\d+ of the 4710 lines.*\n {2}stdin:4001 .*password=\*{3}\n[^]*Connection refused[^]*Permission denied[^]*Sent mail 299\n$/m,
     );
     assert.ok(prompt.length <= MAX_LENGTH && !prompt.includes('hunter2'));
   });

@@ -115,7 +115,7 @@ describe('an edited quote', () => {
   it('stays in the report with its whole comment if its line is gone, and says so', async () => {
     const folder = new LogFolder({ 'zk-1/zookeeper.log': logOf(1) });
     writeFileSync(folder.at('notes.md'), `Paged at night.\n\n${entryOf(copied)}`);
-    await runCli(['report', '.', '--output', 'report.md'], { cwd: folder.path });
+    await runCli(['report', 'zk-1', 'notes.md', '--output', 'report.md'], { cwd: folder.path });
     assert.match(
       readFileSync(folder.at('report.md'), 'utf8'),
       /Paged at night\. It began here .*not in the logs.*Copied 12 files/,

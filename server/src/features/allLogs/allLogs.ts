@@ -56,9 +56,9 @@ export async function allLogs(
     noteSkipped(log.uri, readingProblem(error));
   const zone = mostCommonZone(await snapshot.ensemble(signal));
 
-  const onUnknownServer = (note: string): void => void notes.unshift(note);
+  const onStaleFilter = (note: string): void => void notes.unshift(note);
 
-  return withFilter({ ...options, onUnknownServer }, sources, snapshot, async (filter) => {
+  return withFilter({ ...options, onStaleFilter }, sources, snapshot, async (filter) => {
     const starts = blockStarts(sources.filter((source) => filter.includes(source)));
     const readsAll = starts.length <= limits.wholeBlocks || isSearch(options);
     const rowsOfPart = (side ?? options.level) ? limits.moreRows : limits.firstRows;

@@ -110,7 +110,7 @@ async function candidateBlocks(
 ): Promise<readonly number[]> {
   if (!filter.includes(source)) return [];
   const mark = filter.markFor(source);
-  const grep = filter.parsesWhole(source) ? undefined : filter.grep;
+  const grep = filter.mask || filter.parsesWhole(source) ? undefined : filter.grep;
   if (!mark && !grep) return blocks;
   const { log, timeIndex } = source;
   const found: number[] = [];

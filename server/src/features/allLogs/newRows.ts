@@ -41,7 +41,7 @@ export async function newRows(
     updated[index] = { ...shown, ...extent };
     return current;
   });
-  const rows = await withFilter({ ...options, onUnknownServer: () => undefined }, all, snapshot, (filter) => {
+  const rows = await withFilter({ ...options, onStaleFilter: () => undefined }, all, snapshot, (filter) => {
     const batches = mergedRecords(
       all.filter(({ fromLine }) => fromLine !== undefined),
       { from: -Infinity, to: Infinity },

@@ -1,7 +1,8 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
 import { type RecordTest, routineTest } from '../../facts/routine/routine.ts';
-import { isFromOtherProgram } from '../../files/logFile.ts';
+import { knownPartIn } from '../../files/knownLines.ts';
+import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { anyOf, longestMatch, PatternError, TextMatcher } from '../../files/textMatcher.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
@@ -14,6 +15,7 @@ import { FILTER_LEVELS, isSearch, type LogFilter, type TextPattern } from '../..
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { RecordLines } from '../../reading/records/recordsBetween.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import type { Masker } from '../../workspace/masker.ts';
 import { shortList } from '../../workspace/skippedFiles.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { countedRecords, type CountedRecords, hasLineIn } from './countedRecords.ts';
@@ -21,6 +23,7 @@ import { evidenceLines } from './evidenceLines.ts';
 import { rowText } from './rowText.ts';
 import { hasLabelIn, logsOfServer, type MergeSource, unknownServerText, withCopies } from './sources.ts';
 import {
+  isGone,
   mayNameLog,
   namesLog,
   shownTemplateTest,
@@ -37,8 +40,10 @@ const MAX_PARSED_BYTES = 32 << 20;
 interface FilterOptions extends LogFilter {
   /** Whether records pass without a match of `grep`, because the caller searches them. */
   readonly defersSearch?: boolean;
-  /** If set, a server that has no log is left out with a note. A stored filter may outlive a name. */
-  readonly onUnknownServer?: (note: string) => void;
+  /** For an assistant: patterns see only the known parts of a record, masked by this. A match would confirm a guess. */
+  readonly mask?: Masker;
+  /** Gets a note about each name that no log has. A stored filter may outlive one. If set, such a server is no error. */
+  readonly onStaleFilter?: (note: string) => void;
 }
 
 /** Runs `use` with a compiled filter. Rejects with {@link CannotAnswer} for a bad pattern or an unknown server. */
@@ -58,8 +63,8 @@ export async function withFilter<Result>(
     const servers = withCurrentNames(options.servers, isKnown);
     const unknown = servers.filter((name) => !isKnown(name));
     for (const name of unknown) {
-      if (!options.onUnknownServer) throw new CannotAnswer(unknownServerText(name, logs, snapshot));
-      options.onUnknownServer(t('The filter for {0} is ignored, because no log has that name.', name));
+      if (!options.onStaleFilter) throw new CannotAnswer(unknownServerText(name, logs, snapshot));
+      options.onStaleFilter(t('The filter for {0} is ignored, because no log has that name.', name));
     }
     const named = {
       servers: servers.filter((name) => !unknown.includes(name)),
@@ -67,6 +72,11 @@ export async function withFilter<Result>(
       logs: withSplitLogs(withConvertedLogs(options.logs, snapshot), uris),
       notLogs: withSplitLogs(withConvertedLogs(options.notLogs, snapshot), uris),
     };
+    const staleNames = [
+      ...named.notServers.filter((name) => !isKnown(name)),
+      ...[...named.logs, ...named.notLogs].filter((uri) => isGone(uri, snapshot)).map(snapshot.nameOf),
+    ];
+    for (const name of staleNames) options.onStaleFilter?.(t('The filter for {0} matches no log.', name));
     filter = new RecordFilter(
       { ...options, ...named, pinned: [...pinned, ...evidence] },
       logs,
@@ -95,6 +105,7 @@ export class RecordFilter {
   /** The records that were parsed, those of them that were kept, and those that were dropped unparsed. */
   readonly counts = { parsed: 0, kept: 0, skipped: 0 };
   readonly grep: TextMatcher | undefined;
+  readonly mask: Masker | undefined;
   /** The logs that are too large to parse for a search, and in which it may miss the text as shown. */
   readonly searchedAsWritten: MergeSource[] = [];
   readonly #parsedLogs = new Set<MergeSource>();
@@ -140,6 +151,7 @@ export class RecordFilter {
       ]),
     );
     this.#options = options;
+    this.mask = options.mask;
     this.#counted = counted;
     this.#isLike = options.like?.length ? shownTemplateTest(options.like) : () => true;
     this.#isUnlike = storedTemplateTest(options.unlike ?? []);
@@ -176,7 +188,9 @@ export class RecordFilter {
   markFor(source: MergeSource): RegExp | undefined {
     const { dialect, recognition } = source.log;
     const { like = [], level } = this.#options;
-    if (this.grep?.mark && !this.parsesWhole(source))
+    // The bytes do not have the stars of a mask.
+    const isMarkInBytes = !(this.mask && this.grep?.mark?.source.includes('*'));
+    if (this.grep?.mark && isMarkInBytes && !this.parsesWhole(source))
       return isFromOtherProgram(source.log) ? withoutRowPrefix(this.grep.mark) : this.grep.mark;
     if (isDecodedFormat(recognition.format.id) || dialect.isColoured) return undefined;
     // A mark is matched as Latin-1.
@@ -205,7 +219,8 @@ export class RecordFilter {
         this.#isLike({ record, lines }, log.log.dialect) &&
         !this.#isUnlike({ record, lines }, log.log.dialect),
     );
-    const texts = (this.grep ?? this.#hide) ? candidates.map((item) => searchedText(log, item)) : [];
+    const texts =
+      (this.grep ?? this.#hide) ? candidates.map((item) => searchedText(log, item, this.mask)) : [];
     const matches = await this.grep?.test(texts);
     const hidden = await this.#hide?.test(texts);
     let kept = candidates.filter((_, index) => matches?.[index] !== false && hidden?.[index] !== true);
@@ -219,7 +234,7 @@ export class RecordFilter {
 
   /** Says for each record whether `grep` matches it. */
   async matches(records: readonly (RecordLines & { source: MergeSource })[]): Promise<readonly boolean[]> {
-    return (await this.grep?.test(records.map((item) => searchedText(item.source, item)))) ?? [];
+    return (await this.grep?.test(records.map((item) => searchedText(item.source, item, this.mask)))) ?? [];
   }
 
   dispose(): void {
@@ -276,11 +291,16 @@ function isOnlyInRows(patterns: readonly TextPattern[], { mark }: TextMatcher, s
 }
 
 /** A pattern is tried on the lines of a record, and on its row. */
-function searchedText(source: MergeSource, item: RecordLines): string {
+function searchedText(source: MergeSource, item: RecordLines, mask: Masker | undefined): string {
   const row = rowText(source, item);
+  if (mask) return [...sharedLines(source.log, item, mask), mask(row)].join('\n');
   const text = `${plainText(item.lines.join('\n'))}\n${row}`;
   return MAY_HAVE_CHANGED.test(row) ? `${text}\n${rowText(source, item, true)}` : text;
 }
+
+/** Returns the lines of a record as an assistant may see them. */
+export const sharedLines = (log: LogFile, { record, lines }: RecordLines, mask: Masker): string[] =>
+  lines.map((line, at) => mask(plainText(knownPartIn(log, line, record.line + at))));
 
 /** A row that names a client or shows an action. Stored filters may have its former text. */
 const MAY_HAVE_CHANGED = /0x[\da-f]{12,16} \(|\b(?:sudo \S{1,80}|cron|systemd|Ansible|Puppet): /;

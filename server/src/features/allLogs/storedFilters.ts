@@ -160,6 +160,10 @@ export const withCurrentNames = (
 ): string[] =>
   stored.map((name) => (isKnown(name) ? name : (podOfFolder(name) ?? name.split(' ').find(isKnown) ?? name)));
 
+/** Whether the file of a stored URI is no longer among the logs. */
+export const isGone = (uri: string, snapshot: Snapshot): boolean =>
+  snapshot.pending.length === 0 && !snapshot.find(uri) && !snapshot.find(fileOf(uri));
+
 /** Whether some URIs may name any record of a log. */
 export const mayNameLog = (uris: readonly string[], uri: string): boolean =>
   namesLog(isRemainder(uri) ? uris.map(fileOf) : uris, uri);

@@ -1,6 +1,7 @@
 import { t } from '#translate';
 import type { LogFile } from '../../files/logFile.ts';
-import { isDescription, reportedLines, withoutDescriptions } from '../../files/reportedStates.ts';
+import { isDescription, reportedLines } from '../../files/describedStates.ts';
+import { knownLines } from '../../files/knownLines.ts';
 import { plainText } from '../../log/copiedText.ts';
 import type { UndatedMatch } from '../../protocol/merged.ts';
 import { readBlock } from '../../reading/records/block.ts';
@@ -36,7 +37,7 @@ export async function searchUndatedText(
   filter: RecordFilter,
   control: TaskControl = {},
 ): Promise<UndatedSearch> {
-  const { grep } = filter;
+  const { grep, mask } = filter;
   if (!grep) return { matches: [], notes: [] };
   const { nameOf } = snapshot;
   const yielder = new Yielder(control);
@@ -48,7 +49,8 @@ export async function searchUndatedText(
     await yielder.yieldIfDue();
     const bytes = await read?.().catch(() => undefined);
     if (!bytes) skipped.push(nameOf(uri));
-    const lines = bytes?.length ? await withoutDescriptions(plainText(decodeText(bytes)).split('\n')) : [];
+    const written = bytes?.length ? plainText(decodeText(bytes)).split('\n') : [];
+    const lines = mask ? (await knownLines(written)).lines.map(mask) : written;
     for (const [line, isMatch] of (await grep.test(lines)).entries()) {
       if (isMatch) matching.add(nameOf(uri));
       if (isMatch && ++count <= MAX_MATCHES)

@@ -7,6 +7,7 @@ import { levelOrDecoded } from '../../log/decodedFormats.ts';
 import { formatIso, formatMoment } from '../../log/zone.ts';
 import { markedQuote } from '../../output/assistant.ts';
 import { FILTER_LEVELS, type LogFilter, parseLevel } from '../../protocol/merged.ts';
+import { maskerOf } from '../../workspace/masker.ts';
 import { type MergedRecord, mergedRecords } from '../allLogs/mergedRecords.ts';
 import { withFilter } from '../allLogs/recordFilter.ts';
 import { type MergeSource, mergeSources } from '../allLogs/sources.ts';
@@ -27,7 +28,7 @@ export async function mergeAnswer(context: ToolContext, input: ToolInput): Promi
   const onUnreadable = ({ log }: MergeSource, error: unknown): void =>
     void notes.push(t('{0}: {1}', formatLocation(context, log), readingProblem(error)));
   const records: MergedRecord[] = [];
-  await withFilter(options, sources, snapshot, async (filter) => {
+  await withFilter({ ...options, mask: maskerOf(snapshot) }, sources, snapshot, async (filter) => {
     notes.unshift(...(await searchUndatedText(snapshot, sources, filter, control)).notes);
     for await (const batch of mergedRecords(sources, { from, to }, filter, { ...control, onUnreadable }))
       if (records.push(...batch) >= MAX_RECORDS) return;

@@ -1,11 +1,10 @@
 // Pasted lines as text for an assistant: their findings, and as many of the lines as fit.
 import { t } from '#translate';
 import { inDocumentLines } from '../../files/excerpts/documentLines.ts';
-import { withoutDescriptions } from '../../files/reportedStates.ts';
+import { knownLines, omittedLinesNotes } from '../../files/knownLines.ts';
 import { mostCommonZone } from '../../findings/clusterHistory.ts';
 import { incidents } from '../../findings/list/incidents.ts';
 import { wrapperOf } from '../../formats/detect.ts';
-import { areSame } from '../../log/cached.ts';
 import { listsBy } from '../../log/listsBy.ts';
 import { maskSecretsExcept } from '../../log/secrets.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
@@ -14,7 +13,6 @@ import type { OutputBlock } from '../../output/blocks.ts';
 import { findingBlocks } from '../../output/findingBlocks.ts';
 import { outputStyleFor } from '../../output/incidentBlocks.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
-import type { Surroundings } from '../../protocol/assistants.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import { type IncidentsAnswer, latestFindingOf, otherNotes } from '../../protocol/incidents.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
@@ -42,6 +40,8 @@ const MAX_STATES = 12;
 const STACK_FRAME = /^\s*(?:at [\w.$/<>@-]{1,300} ?\(|\.\.\. \d+ (?:more|common))/;
 const EXCEPTION = /(?:Exception|[a-z]Error)(?::|\s|#012|$)|Caused by: /;
 const LEVEL = /\b(?:WARN|ERROR|FATAL)\b/;
+/** A line without a time that is not indented, as a script prints it. */
+const PRINTED = /^(?!.{0,100}\d:\d\d)\S/;
 
 const moreText = (omitted: number): string => t('… {0} more', omitted);
 
@@ -63,23 +63,22 @@ export async function pasteText(
   name: string,
   settings: Settings,
   control: TaskControl,
-  surroundings?: Surroundings,
 ): Promise<string> {
-  const original = withoutKeyBodies(text.trimEnd().split(/\r?\n/), settings);
+  const original = text.trimEnd().split(/\r?\n/);
   const mask = settings.masksSecrets ? maskerOfLines(original.slice(0, MAX_MASKED_LINES)) : String;
   const maskLine = (line = ''): string => mask(line.slice(0, MAX_TEXT_LENGTH));
-  const maskFirst = (all: readonly string[]): string[] =>
-    all.map((line, index) => (index < MAX_MASKED_LINES ? maskLine(line) : line));
+  const maskIfEarly = (line: string, at: number): string => (at < MAX_MASKED_LINES ? maskLine(line) : line);
   // Masking comes first, because a finding cuts its quotations.
-  const masked = maskFirst(original);
+  const masked = original.map(maskIfEarly);
   const snapshot = await snapshotOfText(name, `${masked.join('\n')}\n`, settings);
-  const shareable = await withoutDescriptionsAmid(original, surroundings);
-  const hasDescription = !areSame(shareable, original);
-  const lines = hasDescription ? maskFirst(shareable) : masked;
+  const known = await knownLines(original);
+  const lines = known.lines.map((line, at) =>
+    line === original[at] ? (masked[at] ?? '') : maskIfEarly(line, at),
+  );
   const { shown } = await prepareForDisplay(await incidents(snapshot, { isBrief: true }, control), snapshot);
   const style = outputStyleFor(mostCommonZone(await snapshot.ensemble(control.signal)), snapshot.nameOf);
-  const leftOut = hasDescription ? [t('Of a pod or a container, only the states and events are shown.')] : [];
-  const findings = findingsText(findingBlocks(shown, style), [...leftOut, ...otherNotes(shown)], mask);
+  const notes = [...omittedLinesNotes(known), ...otherNotes(shown)];
+  const findings = findingsText(findingBlocks(shown, style), notes, mask);
   const room = MAX_TEXT_LENGTH - findings.length;
   const wanted = withoutFurtherFrames(lines);
   const rowOf = (at: number, maxLength?: number): string =>
@@ -94,8 +93,8 @@ export async function pasteText(
     }
 
   const { nearestFirst } = await warningKindsAround(timeInQuestion(shown), snapshot, control, Infinity);
-  const kinds = inDocumentLines(nearestFirst, snapshot).map(({ line }) => line);
-  const states = wanted.filter((at) => shareable[at] !== original[at]).slice(-MAX_STATES);
+  const kinds = inDocumentLines(nearestFirst, snapshot).flatMap(({ line }) => (lines[line] ? line : []));
+  const states = known.states.slice(-MAX_STATES);
   const chosen = [...new Set([...states, ...byPriority(lines, wanted, kinds)])].slice(0, MAX_ROWS);
   const rows = firstThatFit(
     chosen.map((at) => ({ at, text: rowOf(at) })),
@@ -107,14 +106,6 @@ export async function pasteText(
     lines.length,
   );
   return [findings, heading, ...rows].join('\n').trim();
-}
-
-async function withoutDescriptionsAmid(
-  lines: readonly string[],
-  { above, below }: Surroundings = { above: [], below: [] },
-): Promise<string[]> {
-  const all = await withoutDescriptions([...above, ...lines, ...below]);
-  return all.slice(above.length, above.length + lines.length);
 }
 
 /** Lists the indices of the lines to quote. Behind a container's prefix, each source has its own stack traces. */
@@ -149,7 +140,7 @@ function byPriority(lines: readonly string[], wanted: readonly number[], kinds: 
       ),
     ].flatMap(([shape, [last]]) => (listed.has(shape) ? [] : (last ?? [])));
   // Exceptions, lines without a date and what a script printed are in no table of messages. They take turns with it.
-  const others = [...new Set([EXCEPTION, LEVEL, TROUBLE_WORD].flatMap(oneOfEach))];
+  const others = [...new Set([EXCEPTION, LEVEL, TROUBLE_WORD, PRINTED].flatMap(oneOfEach))];
   const inTurns = kinds.flatMap((at, turn) => [at, others[turn] ?? at]);
   return [
     ...new Set([...lastFirst.slice(0, END_LINES), ...inTurns, ...others, ...lastFirst.slice(0, MAX_ROWS)]),
@@ -160,14 +151,4 @@ function byPriority(lines: readonly string[], wanted: readonly number[], kinds: 
 function maskerOfLines(lines: readonly string[]): Masker {
   const hosts = new Set(lines.map((line) => withoutDomain(readSyslogLine(line)?.host ?? '').toLowerCase()));
   return (text) => maskSecretsExcept(hosts, text);
-}
-
-/** The lines of a private key have no name by which to mask them. */
-function withoutKeyBodies(lines: readonly string[], { masksSecrets }: Settings): readonly string[] {
-  let isInKey = false;
-  return lines.map((line) => {
-    const wasInKey = isInKey && !line.includes('-----END');
-    isInKey = wasInKey || /-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----\s*$/.test(line);
-    return wasInKey && masksSecrets ? '' : line;
-  });
 }

@@ -7,7 +7,7 @@ import { LOG_TEXT_MARK } from '../../output/assistant.ts';
 import { outputStyleFor } from '../../output/incidentBlocks.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { verdictEntry } from '../../output/verdictEntry.ts';
-import type { PromptSubject, Surroundings } from '../../protocol/assistants.ts';
+import type { PromptSubject } from '../../protocol/assistants.ts';
 import type { Correlation } from '../../protocol/correlation.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { FindingAtLine, ListedFinding, Problem } from '../../protocol/incidents.ts';
@@ -29,7 +29,6 @@ export async function promptAbout(subject: PromptSubject, context: ToolContext):
       subject.lines.source,
       context.snapshot.settings,
       context.control,
-      subject.surroundings,
     );
   if ('around' in subject)
     return promptOfCorrelation(await finalCorrelation(context, subject.around), context);
@@ -84,5 +83,4 @@ export const promptOfPaste = async (
   name: string,
   settings: Settings,
   control: TaskControl = {},
-  surroundings?: Surroundings,
-): Promise<string> => withQuestion(await pasteText(text, name, settings, control, surroundings), settings);
+): Promise<string> => withQuestion(await pasteText(text, name, settings, control), settings);

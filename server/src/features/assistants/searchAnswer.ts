@@ -8,6 +8,7 @@ import { type Endpoint, parseEndpoint } from '../../log/endpoint.ts';
 import type { Span } from '../../log/instant.ts';
 import { markedQuote } from '../../output/assistant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
+import { maskerOf } from '../../workspace/masker.ts';
 import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import { printedForms, printedZxids } from '../../zookeeper/ids.ts';
 import { asWrittenNotes, withFilter } from '../allLogs/recordFilter.ts';
@@ -59,6 +60,7 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
   if (total === 0)
     return [
       t('"{0}" was not found in {1}.', quoted, searchedLogs),
+      t('Secrets, and text that is not a log record, are not searched.'),
       ...limitedNotes(problems),
       unreadNote(context),
     ]
@@ -138,16 +140,21 @@ async function searchFiles(
       toMergeSource(dated, snapshot, control).catch(failed(dated.log)),
     )
   ).filter((source) => source !== undefined);
-  await withFilter({ grep: texts.map((text) => ({ text })) }, sources, snapshot, async (filter) => {
-    problems.push(...asWrittenNotes(filter, snapshot));
-    for (const source of sources) {
-      const before = results.get(fileOf(source.log.uri)) as FileMatches;
-      const found = await withRecordsOf(source, before, { filter, texts, span }, control).catch(
-        failed(source.log),
-      );
-      results.set(before.uri, found ?? before);
-    }
-  });
+  await withFilter(
+    { grep: texts.map((text) => ({ text })), mask: maskerOf(snapshot) },
+    sources,
+    snapshot,
+    async (filter) => {
+      problems.push(...asWrittenNotes(filter, snapshot));
+      for (const source of sources) {
+        const before = results.get(fileOf(source.log.uri)) as FileMatches;
+        const found = await withRecordsOf(source, before, { filter, texts, span }, control).catch(
+          failed(source.log),
+        );
+        results.set(before.uri, found ?? before);
+      }
+    },
+  );
   return [...results.values()];
 }
 

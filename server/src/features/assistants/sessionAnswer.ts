@@ -25,7 +25,12 @@ export async function sessionAnswer(context: ToolContext, input: ToolInput): Pro
   const lookup = { catalogue, nameOf: names.nameOf };
   const decoded = explainSessionId(id, lookup);
   if (!decoded) return '';
-  const explained = await withOtherLines(await withDisruptions(decoded, snapshot), snapshot, control.signal);
+  const explained = await withOtherLines(
+    await withDisruptions(decoded, snapshot),
+    snapshot,
+    control.signal,
+    true,
+  );
   const { shown } = await prepareForDisplay(explained, snapshot, false);
   const { disruptions = [], earlierDisruptions, ...answer } = shown;
   const zone = zoneOfSession(answer, lookup);

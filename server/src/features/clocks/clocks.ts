@@ -22,6 +22,7 @@ import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
+import { unusedSettingNotes } from '../../workspace/unusedSettings.ts';
 import { listFiles } from '../logs/listFiles.ts';
 import { shiftedBy, withClockSteps } from './clockSteps.ts';
 import { messageTitle } from './messageNames.ts';
@@ -53,6 +54,7 @@ export async function clocks(
     ...(reference && { reference }),
     nodes: answers.flatMap(({ nodes }) => nodes),
     notes: [
+      ...unusedSettingNotes(snapshot),
       ...others.map(({ node }) =>
         t('Another ensemble is measured against its own reference clock, {0}.', node),
       ),

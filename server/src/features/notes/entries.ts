@@ -54,7 +54,12 @@ export async function entriesIn(markdown: string): Promise<FoundEntry[]> {
   const lines = markdown.split(LINE_END);
   for (let attempt = 0; ; attempt++) {
     const blocks = await markdownBlocks(lines);
-    const entries = blocks.map((_, index) => entryAt(blocks, index, lines));
+    const entries: (FoundEntry | undefined)[] = [];
+    let lastQuote: MarkdownBlock | undefined;
+    for (const [index, block] of blocks.entries()) {
+      entries.push(entryAt(blocks, index, lines, lastQuote));
+      if (entries[index]) lastQuote = block;
+    }
     const leftOpen = blocks.find((block, index) => !entries[index] && swallowsEntry(block));
     if (!leftOpen || attempt === MAX_OPEN_FENCES) return entries.filter((entry) => entry !== undefined);
     lines[leftOpen.firstLine - 1] = '---';
@@ -71,11 +76,12 @@ const swallowsEntry = ({ fence, lines }: MarkdownBlock): boolean =>
   fence !== undefined &&
   lastLinkIn(fence.isClosed ? (lines.findLast((line) => line.trim()) ?? '') : lines.join('\n')) !== undefined;
 
-/** Reads the entry whose quote is the block at `index`. */
+/** Reads the entry whose quote is the block at `index`. `lastQuote` is that of the entry before it. */
 function entryAt(
   blocks: readonly MarkdownBlock[],
   index: number,
   lines: readonly string[],
+  lastQuote: MarkdownBlock | undefined,
 ): FoundEntry | undefined {
   const code = blocks[index];
   if (!code?.fence || code.lines.length === 0) return undefined;
@@ -93,9 +99,14 @@ function entryAt(
   const before = text.slice(0, link.index);
   const after = text.slice(link.index + whole.length).replace(/^[:：.]\s*$/, '');
   const hasComment = oneLine(before + after) !== '';
-  const above = commentAbove(blocks, linkIndex, { hasComment, isNested: linkBlock.isNested });
+  // Text between two entries may be about either, so it belongs to neither.
+  const above = commentAbove(blocks, linkIndex, { hasComment, isNested: linkBlock.isNested }).filter(
+    (block) => !lastQuote || endOf(block) === linkBlock.firstLine,
+  );
+  const touchesLastQuote = lastQuote !== undefined && endOf(lastQuote) + 1 === linkBlock.firstLine;
+  const own = touchesLastQuote ? before.trimEnd().split('\n').slice(-1) : [before];
   const below = blocks.slice(linkIndex + 1, index);
-  const comment = oneLine([...above.map(textOf), before, after, ...below.map(textOf)].join('\n'));
+  const comment = oneLine([...above.map(textOf), ...own, after, ...below.map(textOf)].join('\n'));
   return {
     comment: comment.replace(/^(?:\\[#`~])+/, (marks) => marks.replaceAll('\\', '')),
     label: oneLine(label),
@@ -105,6 +116,9 @@ function entryAt(
     linkLine: linkBlock.firstLine + before.split('\n').length - 1,
   };
 }
+
+/** Returns the line after a block's text. */
+const endOf = ({ firstLine, lines }: MarkdownBlock): number => firstLine + lines.length;
 
 /** A label as "Add to Notes" writes it. Any other link may be unrelated to a block further down. */
 const OWN_LABEL = /\s·\s/;

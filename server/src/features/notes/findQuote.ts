@@ -10,8 +10,10 @@ import type { NotedLine } from '../../protocol/notes.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
 import { instantOf } from '../allLogs/logLine.ts';
 import type { FoundEntry } from './entries.ts';
+import { type LinkedLog, linkedLogs } from './linkedLogs.ts';
 import {
   type Agreement,
   compareQuote,
@@ -42,28 +44,23 @@ export const quotableLines = async (log: LogFile, from: number, to: number): Pro
 const quotable = (line: string): string =>
   plainText(line).replaceAll('\0', '').replaceAll('\r', ' ').trimEnd();
 
-/** Finds a quoted line, also after its log was moved or rotated. Logs with a similar path are tried first. */
+/** Finds a quoted line, also after its log was moved or rotated. The linked file is tried first. */
 export async function findQuote(
   entry: FoundEntry,
   notesUri: string,
   logs: readonly DatedLog[],
+  snapshot: Snapshot,
 ): Promise<NotedLine['original']> {
-  const linked = (URL.canParse(entry.target, notesUri) ? new URL(entry.target, notesUri).href : entry.target)
-    .split('/')
-    .reverse();
-  const ranked = logsThatMayQuote(entry, logs).map((dated) => {
-    const parts = fileOf(dated.log.uri).split('/').reverse();
-    // A folder weighs more than the name, which rotation changes.
-    const score = parts.slice(0, 3).reduce((sum, part, at) => sum + (part === linked[at] ? 1 + at : 0), 0);
-    // Rotation may move a log into an archive or a subfolder, and unpacking out of one.
-    const isLinked = parts[1] === linked[1] || parts[2] === linked[1] || parts[1] === linked[2];
-    return { dated, score, isLinked };
-  });
-  let best: Match | undefined;
-  for (const { dated, isLinked } of ranked.sort((a, b) => b.score - a.score)) {
+  let best: (Match & LinkedLog) | undefined;
+  for (const linked of linkedLogs(entry, notesUri, logsThatMayQuote(entry, logs), snapshot)) {
+    if (best?.differences === 0 && linked.score < best.score) break;
     // An unreadable log is reported elsewhere.
-    best = bestOf([best, await findIn(dated, entry, isLinked).catch(() => undefined)]);
-    if (best?.differences === 0) break;
+    const match = await findIn(linked.dated, entry, linked.isLinked).catch(() => undefined);
+    if (!match) continue;
+    const isTie = match.differences === best?.differences && linked.score === best.score;
+    // Two hosts have the line, and the link fits both alike.
+    if (isTie && linked.folder !== best?.folder) return undefined;
+    if (bestOf([best, match]) === match) best = { ...match, ...linked };
   }
   return best?.original;
 }

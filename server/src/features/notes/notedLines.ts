@@ -1,6 +1,5 @@
 import type { OpenTexts } from '../../files/catalogue.ts';
 import { readNotes } from '../../files/notes.ts';
-import { withoutDescriptions } from '../../files/reportedStates.ts';
 import type { NotedLine, NotesParams } from '../../protocol/notes.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -21,6 +20,9 @@ export const notesText = async (
   texts: OpenTexts | undefined,
 ): Promise<string | undefined> => texts?.unsaved(uri)?.text ?? readNotes(uri, bundles).catch(() => '');
 
+/** A comment is shown as plain text. */
+const BOLD = /\*\*([^\s*][^*]{0,500})\*\*/g;
+
 /** Finds the entries of all notes, and the line that each quotes. Rejects with the signal's reason. */
 export async function notedLines(
   snapshot: Snapshot,
@@ -34,9 +36,15 @@ export async function notedLines(
     await mapConcurrently(entries, 1, async (entry) => {
       control.signal?.throwIfAborted();
       const { comment, quote, linkLine } = entry;
-      const original = await findQuote(entry, uri, logs);
-      const text = (await withoutDescriptions(quote)).join('\n');
-      noted.push({ uri, line: linkLine, comment, text, ...(original && { original }) });
+      const original = await findQuote(entry, uri, logs, snapshot);
+      const text = quote.join('\n');
+      noted.push({
+        uri,
+        line: linkLine,
+        comment: comment.replaceAll(BOLD, '$1'),
+        text,
+        ...(original && { original }),
+      });
     });
   }
   const timeOf = ({ original }: NotedLine): number => original?.instant ?? Number.MAX_VALUE;

@@ -1,8 +1,6 @@
 import { plainText } from '../../log/copiedText.ts';
 import { markdownBlocks } from '../../markdown/blocks.ts';
 import type { NotesLead } from '../../protocol/notes.ts';
-import type { LineLocation } from '../../protocol/incidents.ts';
-import { fileOf } from '../../files/partAt.ts';
 import { isLog } from '../../files/logFile.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -14,18 +12,13 @@ const MAX_TEXT_LENGTH = 2_000;
 const LINK = /!?\[([^[\]]{0,500})\]\([^()]{0,2000}\)/g;
 const LINK_TO_LINE = /#L\d{1,12}>?\)/;
 
-/**
- * Finds the heading with which a user's notes begin, and the paragraph below it. Only notes that an answer refers
- * to in `cited` count, because a README may lie next to the logs.
- */
+/** Finds the heading with which the first of some notes begins, and the paragraph below it. */
 export async function findNotesLead(
   snapshot: Snapshot,
-  cited: readonly LineLocation[],
-  { notesUri, texts }: NotesAccess,
+  uris: readonly string[],
+  { texts }: NotesAccess,
 ): Promise<NotesLead | undefined> {
-  const citedUris = new Set(cited.map(({ uri }) => fileOf(uri)));
-  for (const uri of new Set([notesUri ?? [], snapshot.notes].flat())) {
-    if (!citedUris.has(uri)) continue;
+  for (const uri of uris) {
     const file = snapshot.find(uri);
     const text =
       (file && isLog(file) ? file.notesText : undefined) ?? (await notesText(snapshot, uri, texts));

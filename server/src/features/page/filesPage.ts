@@ -9,6 +9,7 @@ import type { FileSelection, ListedFile } from '../../protocol/files.ts';
 import { PAGE_COMMANDS, type PageTarget } from '../../protocol/page.ts';
 import { isZoneMissing, zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import { unusedSettingNotes } from '../../workspace/unusedSettings.ts';
 import {
   fileCount,
   type FileRow,
@@ -55,6 +56,7 @@ export async function filesPage(
   return {
     title: t('Files'),
     blocks: [
+      ...(rotated ? [] : unusedSettingNotes(snapshot).map((note) => linkedText(doubtPhrase(note)))),
       ...(rows.length > 0
         ? [{ text: caption }, ...zoneLines(rotated ?? used, nameOf), table]
         : [{ text: noLog }]),

@@ -12,7 +12,6 @@ import { withLaterOmissions } from '../../findings/list/omissions.ts';
 import { summarise } from '../../findings/summary.ts';
 import { occurrenceOf } from '../../findings/verdict/occurrence.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
-import { hasCommand } from '../../log/commandSecrets.ts';
 import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
@@ -22,8 +21,7 @@ import type { Report, ReportedIncident, ReportedServer, ReportSubject } from '..
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { notedLines, type NotesAccess } from '../notes/notedLines.ts';
-import { findNotesLead } from '../notes/notesLead.ts';
+import type { NotesAccess } from '../notes/notedLines.ts';
 import { serversToDraw, writeStops } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/clientLanes.ts';
 import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
@@ -32,12 +30,11 @@ import { findUnusual } from '../unusual/unusual.ts';
 import { lostConnections } from './connections.ts';
 import { joinReports } from './joinReports.ts';
 import { toReportedClock, toReportedPauses, toReportedServer } from './reportedParts.ts';
+import { withUserNotes } from './userNotes.ts';
 
 /** The margin before and after an incident: a share of its length, with a minimum. */
 const PICTURE_MARGIN_SHARE = 0.15;
 const MIN_PICTURE_MARGIN_MS = 1_000;
-/** The report on one incident has the noted lines from this long before it, because a trigger comes first. */
-const NOTE_LEAD_MS = 600_000;
 
 /**
  * Builds a report: what happened, what each server logged, and the evidence. Rejects with {@link
@@ -108,31 +105,6 @@ const requestedSpanOf = ({ from, to, began }: ReportSubject): Span => ({
   from: from ?? began ?? -Infinity,
   to: to ?? began ?? Infinity,
 });
-
-/** Adds the lines that the user noted. Without a `period`, the report is on one finding, and gets no lead. */
-async function withUserNotes(
-  report: Report,
-  period: Span | undefined,
-  snapshot: Snapshot,
-  notesAccess: NotesAccess,
-  control: TaskControl,
-): Promise<Report> {
-  const { from, to } = period ?? { from: report.from - NOTE_LEAD_MS, to: report.to };
-  const noted = (await notedLines(snapshot, notesAccess, control)).filter(
-    ({ original: { instant: at } = {} }) => at === undefined || (from <= at && at <= to),
-  );
-  const cited = [
-    ...noted,
-    ...report.changes,
-    ...[...report.incidents, ...report.problems].flatMap(({ lines }) => lines),
-  ];
-  const lead = period && (await findNotesLead(snapshot, cited, notesAccess));
-  const fromNotes = { ...(lead && { lead }), ...(noted.length > 0 && { noted }) };
-  const { shown, notes } = await prepareForDisplay(fromNotes, snapshot);
-  if (hasCommand(JSON.stringify([report, shown])))
-    notes.push(t('A quoted command may still have a secret that looks like a word.'));
-  return { ...report, ...shown, notes: [...new Set([...report.notes, ...notes])] };
-}
 
 const MAX_UNUSUAL_ROWS = 15;
 

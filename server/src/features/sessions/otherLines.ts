@@ -1,6 +1,7 @@
 import type { Location } from 'vscode-languageserver-types';
 import { hitOf } from '../../correlation/logAnswer.ts';
 import { readLines, recordOnLine } from '../../files/blockCache.ts';
+import { knownPart, knownPartIn } from '../../files/knownLines.ts';
 import { withoutColourCodes } from '../../log/copiedText.ts';
 import { instant } from '../../log/instant.ts';
 import type { SessionAnswer, SessionLine } from '../../protocol/session.ts';
@@ -19,11 +20,15 @@ const MAX_TEXT_LENGTH = 200;
 /** Larger server logs are not read a second time. The steps of a session's life come from all of them. */
 const MAX_SERVER_BYTES = 64 << 20;
 
-/** Adds the lines of all text logs and notes that name a session, and are no step of its life. Rejects with the signal's reason. */
+/**
+ * Adds the lines of all text logs and notes that name a session, and are no step of its life. With `isShared`, only
+ * their known parts are quoted. Rejects with the signal's reason.
+ */
 export async function withOtherLines(
   answer: SessionAnswer,
   snapshot: Snapshot,
   signal?: AbortSignal,
+  isShared = false,
 ): Promise<SessionAnswer> {
   const id = BigInt(answer.id);
   if (id === 0n) return answer;
@@ -45,7 +50,7 @@ export async function withOtherLines(
     const named = [...new Set(found.map(({ range }) => range.start.line))];
     const lines = named.filter((line) => !stepLines.has(`${uri}:${line}`));
     omitted += cutMiddle(lines, MAX_READ_LINES).length;
-    const rows = await readRows(datedLog, lines);
+    const rows = await readRows(datedLog, lines, isShared);
     for (const { times } of cutMiddle(rows, MAX_ROWS)) omitted += times;
     dated.push(...rows);
   }
@@ -53,7 +58,7 @@ export async function withOtherLines(
   const noted = new Map(
     inNotes.map(({ location: { uri, range }, text }) => [
       `${uri}:${range.start.line}`,
-      { uri, line: range.start.line, text: shortened(text), times: 1 },
+      { uri, line: range.start.line, text: shortened(isShared ? (knownPart(text) ?? '') : text), times: 1 },
     ]),
   );
   const notedLines = [...noted.values()];
@@ -77,7 +82,11 @@ const cutMiddle = <Item>(items: Item[], limit: number): Item[] =>
  * Reads some lines without their headers. In a server log, each known message gets one row, and the steps that the
  * session's life counts get none. Rejects with an I/O error.
  */
-async function readRows({ log, clock }: DatedLog, lines: readonly number[]): Promise<SessionLine[]> {
+async function readRows(
+  { log, clock }: DatedLog,
+  lines: readonly number[],
+  isShared: boolean,
+): Promise<SessionLine[]> {
   const { catalogue, sessions, timeBase } = log.dialect;
   const hasDates = timeBase === 'local' || timeBase === 'utc';
   const rows = new Map<string | number, SessionLine>();
@@ -93,7 +102,8 @@ async function readRows({ log, clock }: DatedLog, lines: readonly number[]): Pro
     if (catalogue && sessions?.parseLine(written)?.step) continue;
     const isDated = hasDates && record !== undefined && Number.isFinite(record.stamp);
     const hit = isDated ? hitOf(record, clock, instant(0)) : undefined;
-    const text = shortened(hit?.line === line ? hit.text : written);
+    const quotable = isShared ? knownPartIn(log, written, line) : written;
+    const text = shortened(hit?.line === line ? hit.text : quotable);
     rows.set(key, { uri: log.uri, line, text, times: 1, ...(hit && { instant: hit.instant }) });
   }
   return [...rows.values()];

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { isLossOfContact, mayBeNetworkFault } from '../../diagnosis/traits.ts';
 import type { Cluster, Server } from '../../facts/cluster.ts';
-import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
+import { shownTemplate } from '../../facts/messages/repeatedWarnings.ts';
 import { capitalised, formatServerList, serverName } from '../../facts/names.ts';
 import {
   type ComparedMessage,
@@ -111,7 +111,7 @@ function omissionText(skippedNames: readonly string[]): string | undefined {
 
 /** Returns the text of a message, with `…` for its numbers. */
 const templateOf = ({ parts: [{ template }] }: ComparedMessage): string =>
-  maskedText(sharedText(template).split(' | ', 1)[0]?.trim() ?? '').replace(/^(?:… )+/, '');
+  shownTemplate(sharedText(template).split(' | ', 1)[0]?.trim() ?? '').replace(/^(?:… )+/, '');
 
 /** Returns the command or unit, if a message logs an action on a host. */
 const actionOf = (message: ComparedMessage): string | undefined =>

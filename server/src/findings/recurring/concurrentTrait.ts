@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import type { Cluster } from '../../facts/cluster.ts';
-import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
+import { shownTemplate } from '../../facts/messages/repeatedWarnings.ts';
 import { comparedMessages, locationAt } from '../../facts/recurring/comparedMessages.ts';
 import { type ComparedTimes, findPrecursors } from '../../facts/recurring/precursors.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
@@ -51,7 +51,7 @@ export async function findConcurrentTrait(
     if (!at || !log || ordinary.hits > 0 || during.length <= spans.length / 2) continue;
     const record = await recordOnLine(log, at.line).catch(() => undefined);
     if (!record || !HOST_FAULT.test(messageLine(record))) continue;
-    const template = maskedText(record.fields['exception']?.toString() ?? shortMessage(record.message));
+    const template = shownTemplate(record.fields['exception']?.toString() ?? shortMessage(record.message));
     const frequency =
       during.length === occurrences.length
         ? t('all {0}', during.length)

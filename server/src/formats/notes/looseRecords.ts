@@ -12,6 +12,7 @@ import { suffixStart } from '../paste/prefix.ts';
 import { type ClassifiedLine, readLine } from '../paste/readLine.ts';
 import { CLICKHOUSE_KEEPER } from '../refusal.ts';
 import { divideText } from './excerpts.ts';
+import { knownPart } from './knownPart.ts';
 
 const MAX_LINE_LENGTH = 2_000;
 
@@ -113,6 +114,7 @@ function recordsIn(excerpt: readonly TextLine[], isQuotation: (line: TextLine) =
       line,
       lines,
       level,
+      isQuotable: lines.every((own) => knownPart(own.text) === own.text),
       message: first.text.trim(),
       writer: header?.writer ?? (isInServer ? 'server' : client && 'client'),
       myid: myidOn(text),

@@ -11,8 +11,8 @@ import type { Explanation } from '../../log/token.ts';
 import { outerClass } from './classify.ts';
 
 const EXCEPTION = /^(Caused by: |Suppressed: )?((?:\w+[.$])*\w*(?:Exception|Error|Throwable))\b/;
-/** Matches the top-level exception of a record, but not a `Caused by` or `Suppressed` line. */
-const TOP_EXCEPTION = /^(?:[\w$]+\.)*[\w$]*(?:Exception|Error|Throwable)\b/;
+/** Matches the top-level exception of a record, but no `Caused by` or `Suppressed` line, and no key such as `haltOnError`. */
+const TOP_EXCEPTION = /^(?![a-z]\w{0,200}(?![\w$.]))(?:[\w$]+\.)*[\w$]*(?:Exception|Error|Throwable)\b/;
 const MAX_EXCEPTION_LENGTH = 400;
 
 const topExceptionIndex = (lines: readonly string[]): number =>

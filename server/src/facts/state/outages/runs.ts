@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { instant } from '../../../log/instant.ts';
 import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
-import { maskedText } from '../../messages/repeatedWarnings.ts';
+import { shownTemplate } from '../../messages/repeatedWarnings.ts';
 import { serverName } from '../../names.ts';
 import { keepNewest } from '../../omissions.ts';
 import { lastPeriod, nextPeriod, periodsBegunIn } from '../roles/periods.ts';
@@ -20,7 +20,7 @@ export function earlierRuns(outage: ServerOutage): ServerOutage[] {
   const starts = periodsBegunIn(server, 'starting', outage);
   const failures = starts.map((start) => {
     const [failure] = failedStarts({ ...outage, from: start.from, to: start.from });
-    return failure && maskedText(failure.text);
+    return failure && shownTemplate(failure.text);
   });
   const runs = starts.flatMap((next, index): ServerOutage[] => {
     const startedAt = starts[index - 1]?.from ?? from;

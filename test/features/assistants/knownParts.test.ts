@@ -108,16 +108,7 @@ const SEED = Number(process.env['SEED'] ?? 1);
 const RUNS = { seed: SEED, endOnFailure: true, includeErrorInReport: true };
 
 const promptOf = (lines: readonly string[], from = 0, to = lines.length): Promise<string> =>
-  promptOfPaste(
-    lines.slice(from, to).join('\n'),
-    'text',
-    DEFAULT_SETTINGS,
-    {},
-    {
-      above: lines.slice(0, from),
-      below: lines.slice(to),
-    },
-  );
+  promptOfPaste(lines.slice(from, to).join('\n'), 'text', DEFAULT_SETTINGS);
 
 describe('the description of a pod or a container', () => {
   it('gives a prompt its state and the log beside it, and none of its values', () =>
@@ -160,6 +151,7 @@ describe('the description of a pod or a container', () => {
       JSON.stringify(['ACCOUNT=tulip'], null, 2),
       'services:\n  zk:\n    environment:\n      ACCOUNT: tulip',
       '    Environment:\n      ACCOUNT:  tulip',
+      '{"managedFields":[{"time":"2026-03-01T09:00:00Z"}],"status":{"message":"x"},"login":"tulip"}',
     ];
     for (const part of parts) assert.doesNotMatch(await promptOf(part.split('\n')), /tulip/);
   });
@@ -193,6 +185,138 @@ describe('the description of a pod or a container', () => {
       }),
       { ...RUNS, numRuns: 12 },
     ));
+});
+
+/** Text that is no log record. `%` stands for the marker. */
+const OTHER_TEXTS = [
+  '%',
+  '      ADMIN_LOGIN:      %',
+  '8-      ZOO_SERVER_USERS: %',
+  '[ZOO_MY_ID=1 BUILD_DATE=2026-03-01T09:00:00Z LOG_LEVEL=INFO LOGIN=% PATH=/usr/bin]',
+  '["ZOO_MY_ID=1","LOGIN=%"]',
+  '{"status":{"message":"x"},"login":"%"}',
+  'export LOGIN=%',
+  'root@zk-1:~# mysql shop %',
+  '$ zkCli.sh get /app/config\n%',
+  'The ZooKeeper login failed, so we tried % instead.',
+  'ERROR: cannot log in to zookeeper with %',
+  'fatal: could not use %',
+  'haltOnError: %',
+  'login failed for session 0x300000000000001 with %',
+  '# % outage',
+  '| zk-1 | % | 10:00:00 |',
+  '<login>%</login>',
+  '密钥是 %',
+  'Started:      Mon, 02 Mar 2026 10:02:15 +0000 by %',
+  'ZOO_LOG4J_PROP=INFO,%',
+];
+
+const otherTexts = fc
+  .record({
+    marker: letters('bcdfghjklmnpqrstvwxz'),
+    forms: fc.uniqueArray(fc.constantFrom(...OTHER_TEXTS), { minLength: 1, maxLength: 4 }),
+    noise: fc.array(fc.oneof(fc.string(), fc.lorem({ maxCount: 9 })), { maxLength: 2 }),
+    at: fc.nat(20),
+    isFenced: fc.boolean(),
+    hasLog: fc.boolean(),
+  })
+  .map(({ marker, forms, noise, at, isFenced, hasLog }) => {
+    const lines = [
+      ...forms.map((form) => form.replace('%', marker)),
+      ...noise.map((text) => `${text} ${marker}`),
+    ];
+    const other = (isFenced ? ['```', ...lines, '```'] : lines).join('\n');
+    const amid = (log: string): string => log.split('\n').toSpliced(at, 0, other).join('\n');
+    return { marker, other, amid, paste: hasLog ? amid(LOG_LINES) : other };
+  });
+
+describe('text that is no log record', () => {
+  it('is counted in the prompt about a paste, and not quoted', () =>
+    fc.assert(
+      fc.property(otherTexts, async ({ marker, paste }) => {
+        const prompt = await promptOf(paste.split('\n'));
+        assert.ok(!prompt.includes(marker), prompt);
+        assert.match(prompt, /Lines left out, because they are not log records: \d/);
+        assert.equal(prompt.includes(LAST_MESSAGE), paste.includes(LAST_MESSAGE), prompt);
+      }),
+      { ...RUNS, numRuns: Number(process.env['TRIALS'] ?? 60) },
+    ));
+
+  it('is in no report and no answer of a tool, wherever it is in a folder', () =>
+    fc.assert(
+      fc.property(otherTexts, fc.boolean(), async ({ marker, other, amid, paste }, isAlone) => {
+        const log = 'zk-3/zookeeper.log';
+        const entry = `[server 3 · 10:00](${log}#L1)\n~~~\n${LOG_LINES}\n${other}\n~~~\n`;
+        const files = isAlone
+          ? { 'paste.txt': paste }
+          : {
+              ...LOGS,
+              [log]: amid(LOGS[log] ?? ''),
+              'zk-1/env.txt': other,
+              'zk-1/zookeeper.out': `ZooKeeper JMX enabled by default\n${other}`,
+              'app/app.log': amid(`2026-03-02 10:02:11,000 ERROR The order failed\n`.repeat(21)),
+              'zk-4/terminal.log': paste,
+              'notes.md': entry,
+            };
+        const folder = new LogFolder(files);
+        const assistant = localAssistant([folder.path]);
+        const part = marker.slice(1);
+        const answerOf = async (tool: string, input = {}): Promise<string> =>
+          (await assistant.call(tool, input)).text;
+        const answers = [
+          await answerOf('incidents'),
+          await answerOf('incidents', { text: paste }),
+          await answerOf('correlate', { at: ENDED }),
+          await answerOf('unusual'),
+          await answerOf('nodes'),
+          await answerOf('merge', { hideRoutine: false }),
+          await answerOf('session', { id: '0x300000000000001' }),
+          JSON.stringify(await buildReport(await snapshotIn(folder), {}).catch(String)),
+        ];
+        for (const [file, text] of Object.entries(files)) {
+          const line = text.split('\n').findIndex((each) => each.includes(marker)) + 1;
+          if (line === 0) continue;
+          answers.push(
+            await answerOf('records', { file }),
+            await answerOf('correlate', { at: `${file}:${line}` }),
+          );
+        }
+        for (const answer of answers) assert.ok(!answer.includes(marker), answer);
+        // A search must not confirm a guess either.
+        for (const [tool, input] of [
+          ['search', 'text'],
+          ['merge', 'grep'],
+        ] as const)
+          assert.equal(
+            (await answerOf(tool, { [input]: part })).replaceAll(part, 'aeiou'),
+            await answerOf(tool, { [input]: 'aeiou' }),
+          );
+      }),
+      { ...RUNS, numRuns: Number(process.env['TRIALS'] ?? 8) },
+    ));
+});
+
+it("an assistant's search cannot tell a right guess at a masked password from a wrong one", async () => {
+  const line = '2026-03-02 10:02:11,000 WARN Login with db.password=Hunter2 staple';
+  const folder = new LogFolder({ ...LOGS, 'app/app.log': `${line}\n${line}\n` });
+  const assistant = localAssistant([folder.path]);
+  const questions = [
+    (guess: string) => ['search', { text: guess }] as const,
+    (guess: string) => ['search', { text: guess, from: '2026-03-02T09:00:00Z' }] as const,
+    (guess: string) => ['merge', { grep: guess }] as const,
+    (guess: string) => ['merge', { grep: String.raw`${guess}|\*\*\*` }] as const,
+    (guess: string) => ['merge', { grep: `password=(?:${guess}|[*]{3})` }] as const,
+    (guess: string) => ['merge', { grep: 'Login', hide: guess }] as const,
+  ];
+  for (const question of questions)
+    for (const right of ['Hunter2', 'staple']) {
+      const answerTo = async (guess: string): Promise<string> => {
+        const [tool, input] = question(guess);
+        return (await assistant.call(tool, input)).text.replaceAll(guess, 'GUESS');
+      };
+      assert.equal(await answerTo(right), await answerTo('Hunter3'));
+    }
+  assert.match((await assistant.call('search', { text: 'db.password' })).text, /2 lines[^]*password=\*{3}$/m);
 });
 
 describe('a prompt keeps other structured text', () => {

@@ -1,0 +1,1 @@
+export function commentedSettings(seed: number): string;
