@@ -190,14 +190,31 @@ Nothing was collected.
     assert.match(out, /down: ssh: Connection {2}timed out/);
     assert.deepEqual(out.match(/\w+(?=: The archive arrived incomplete)/g), ['cut', 'damaged', 'unfinished']);
     assert.match(out, /restricted: The login did not run the script/);
-    assert.deepEqual(readdirSync(folder.at('out')).sort(), ['.log-lens', 'zk1.tar.gz']);
+    assert.deepEqual(readdirSync(folder.at('out')).sort(), ['.log-lens', 'not-collected', 'zk1.tar.gz']);
   });
 
   it('keeps the finished hosts when cancelled', async () => {
     const { code, out, folder } = await collect(['zk1', 'slow']);
     assert.equal(code, 130);
     assert.match(out, /slow: Cancelled/);
-    assert.deepEqual(readdirSync(folder.at('out')).sort(), ['.log-lens', 'zk1.tar.gz']);
+    assert.deepEqual(readdirSync(folder.at('out')).sort(), ['.log-lens', 'not-collected', 'zk1.tar.gz']);
+  });
+
+  it('makes answers name a failed host, until a later run has collected it', async () => {
+    const { folder, env } = await hostsWith({
+      whole: await archiveOf('a/collected.txt', 'log-lens collect 1\nend\n'),
+    });
+    const run = (...args: string[]): Promise<CommandResult> => runCli(args, { cwd: folder.path, env });
+    await run('collect', 'zk1', 'down', '--output', 'out');
+    assert.match((await run('incidents', 'out')).out, /\nIncomplete: down: Nothing could be collected/);
+    await run('collect', 'root@down', '--output', 'out');
+    assert.doesNotMatch((await run('incidents', 'out')).out, /Incomplete/);
+  });
+
+  it('leaves no folder if nothing was collected', async () => {
+    const { code, folder } = await collect(['down']);
+    assert.equal(code, 2);
+    assert.ok(!readdirSync(folder.path).includes('out'));
   });
 
   it('overwrites nothing', async () => {

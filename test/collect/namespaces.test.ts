@@ -79,7 +79,7 @@ describe('collecting from namespaces', needsKubectl(), () => {
     assert.match(result.out, /empty: No pod was found/);
     assert.match(result.out, /denied access to node-events\.json/);
     assert.match(result.out, /no longer has deleted\/zk\.log, pruned\/zk\.previous\.log/);
-    assert.deepEqual(readdirSync(result.folder.at('out')).sort(), ['.log-lens', 'shop']);
+    assert.deepEqual(readdirSync(result.folder.at('out')).sort(), ['.log-lens', 'not-collected', 'shop']);
   });
 });
 

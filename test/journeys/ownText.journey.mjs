@@ -113,7 +113,7 @@ async function undoRestoresSettings(workbench) {
 
 async function removesEnteredOffset(workbench) {
   const file = path.join(workbench.folder, '.vscode/settings.json');
-  const clock = workbench.page.locator('.statusbar-item[id$=".clock"]');
+  const clock = workbench.page.locator('.statusbar-item[id$="clockAtCursor"]');
   await enterOffset(workbench);
   await assertEventually(async () => assert.match(await clock.innerText(), /3\.0 s fast/));
   const withOffset = fs.readFileSync(file, 'utf8');

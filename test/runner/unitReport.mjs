@@ -58,7 +58,9 @@ export async function report(events, processes, listsTests) {
 /** Returns an error's message and diff, and its stack without Node's internal frames. */
 function reasonOf(error) {
   const cause = error?.cause ?? error;
-  const text = cause instanceof Error ? (cause.stack ?? cause.message) : inspect(cause);
+  const describe = (reason) => (reason instanceof Error ? (reason.stack ?? reason.message) : inspect(reason));
+  // A property's error has the failed assertion as its cause.
+  const text = [cause, cause?.cause ?? []].flat().map(describe).join('\n');
   return text
     .split('\n')
     .filter((line) => !/^ +at .*\(?node:/.test(line))

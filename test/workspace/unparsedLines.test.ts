@@ -27,13 +27,16 @@ describe('an answer claims no states', () => {
     it(`from logs that are wrapped ${name}`, async () =>
       assert.match(await incidentsOf(wrap), /^0 incidents.*\nIncomplete: The lines of .* look wrapped/));
 
-  it('from logs whose layout changes', async () => {
+  it('from logs with a second layout in their middle', async () => {
     const probe =
       'INFO [2026-12-25 13:50:00,000] org.apache.zookeeper.server.NIOServerCnxn: Processing ruok command\n';
-    const withSecondLayout = (log: string): string => log + probe.repeat(1_000);
+    const withSecondLayout = (log: string): string => {
+      const at = log.lastIndexOf('\n2026') + 1;
+      return log.slice(0, at) + probe.repeat(20) + log.slice(at);
+    };
     assert.match(
       await incidentsOf(withSecondLayout),
-      /^0 incidents.*\nIncomplete: Many lines .* have a second layout/,
+      /^0 incidents.*\nIncomplete: Lines of a server in a second layout were not read: \S+:\d+-\d+/,
     );
   });
 });

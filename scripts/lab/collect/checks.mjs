@@ -1,6 +1,6 @@
 // What `log-lens collect` must do with real hosts. The checks run in this order, on one ensemble.
 import assert from 'node:assert/strict';
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { CLIENT_ADDRESS } from '../host.mjs';
 import { LOGS } from '../server.mjs';
@@ -25,6 +25,16 @@ const waitForTransfer = (operator, folder) =>
     return partial?.size > 1e6;
   });
 
+/** Runs the manual's crontab line for some hosts. @returns {Promise<string>} what cron would mail */
+async function nightly(operator, hosts = 'zk1 zk2 zk3') {
+  const manual = readFileSync(new URL('../../../docs/terminal.md', import.meta.url), 'utf8');
+  const [, line] = /^0 6 \* \* \* (.*)/m.exec(manual);
+  const command = line.replace('\\%', '%').replace('zk1 zk2 zk3', hosts);
+  return operator.output(
+    `rm -rf $HOME/zk-*; ${command.replace('|| cat', () => '|| cat <(echo "exit code $?")')}`,
+  );
+}
+
 /**
  * @type {Record<string, (operator: import('./operator.mjs').Operator, ensemble: import('../ensemble.mjs').Ensemble) => Promise<string | void>>}
  */
@@ -38,6 +48,15 @@ export const checks = {
       assert.ok(members.includes(`/${name}\n`), `${name} is not in ${members}`);
     assert.doesNotMatch(members, /version-2|java\.env/);
     assert.match(await operator.output('log-lens incidents healthy'), /^0 incidents · 3 servers/);
+  },
+
+  async 'nightly-quiet'(operator) {
+    assert.equal(await nightly(operator), '');
+    assert.match(
+      await nightly(operator, 'zk1 zk2 stranger'),
+      /^exit code 4\n[^]*Incomplete: stranger: Nothing/,
+    );
+    assert.match(await nightly(operator, 'stranger'), /^exit code 2\n[^]*Nothing was collected/);
   },
 
   async firewall(operator, ensemble) {
@@ -119,7 +138,7 @@ export const checks = {
     const out = await operator.output('timeout 100 log-lens collect zk1 zk2 --sudo --output dropped', 1);
     await ensemble.server(1).runOrThrow('/run/iptables -F');
     assert.match(out, /zk1: .*timed out/);
-    assert.deepEqual(operator.list('dropped'), ['.log-lens', 'zk2.tar.gz']);
+    assert.deepEqual(operator.list('dropped'), ['.log-lens', 'not-collected', 'zk2.tar.gz']);
   },
 
   async 'added-paths'(operator, ensemble) {
@@ -197,7 +216,8 @@ export const checks = {
     await server.runOrThrow('/run/iptables -F');
     await operator.output('mkdir full && mount -t tmpfs -o size=1m lab full');
     assert.match(await operator.output(`${line} full`, 2), /local disk is full/);
-    for (const folder of ['cancelled', 'cut', 'full']) assert.deepEqual(operator.list(folder), []);
+    for (const folder of ['cancelled', 'cut', 'full'])
+      assert.ok(!operator.list('.').includes(folder), folder);
   },
 
   async 'emptied-log'(operator, ensemble) {
@@ -217,5 +237,11 @@ export const checks = {
     await ensemble.server(3).stop();
     await operator.output('log-lens collect zk3 --sudo --output stopped');
     assert.match(await operator.output('tar -tzf stopped/zk3.tar.gz'), /zoo\.cfg[^]*zookeeper\.log/);
+  },
+
+  async 'nightly-broken'(operator, ensemble) {
+    await ensemble.server(3).stop();
+    await sleep(15_000);
+    assert.match(await nightly(operator), /^exit code 3\n[^]*Server 3/);
   },
 };

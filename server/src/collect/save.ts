@@ -1,9 +1,12 @@
 import { lstat, mkdir, open, rename, rm, writeFile } from 'node:fs/promises';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { t } from '#translate';
+import { FAILED_FOLDER, formatManifest, MANIFEST_NAME } from '../zookeeper/collection.ts';
 import type { Job, Outcome, Remedy } from './job.ts';
 
-export const createFolder = (path: string): Promise<unknown> => mkdir(path, { recursive: true, mode: 0o700 });
+/** Returns whether the folder is new. */
+export const createFolder = async (path: string): Promise<boolean> =>
+  (await mkdir(path, { recursive: true, mode: 0o700 })) !== undefined;
 
 async function assertAbsent(path: string): Promise<void> {
   if (await lstat(path).catch(() => undefined))
@@ -47,6 +50,13 @@ async function saveWhole<Created, Result>(
     await rm(partial, { recursive: true, force: true });
     throw error;
   }
+}
+
+/** Records that nothing was saved under a name, so that answers about the folder say so. Never rejects. */
+export async function saveFailure(folder: string, name: string, reason: string): Promise<void> {
+  const manifest = formatManifest({}, [{ kind: 'not-collected', subject: reason }]);
+  // An earlier run may have recorded it.
+  await saveNew(join(folder, FAILED_FOLDER, name, MANIFEST_NAME), manifest).catch(() => undefined);
 }
 
 /** Passes data on, and reports it as progress. */

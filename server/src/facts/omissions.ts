@@ -17,6 +17,7 @@ const NO_FILES: ReadFiles = {
   otherLogs: [],
   unreadable: [],
   nonLogFiles: [],
+  leftOut: [],
   isCut: false,
   nameOf: String,
 };

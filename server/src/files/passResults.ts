@@ -3,6 +3,7 @@ import { timed } from '../log/timings.ts';
 import type { Pass, PassOptions } from '../passes/pass.ts';
 import { type PassName, type PassResult, passes } from '../passes/registry.ts';
 import { type ByteSource, yieldingSource } from '../reading/source/byteSource.ts';
+import { noticeDeletion } from '../reading/source/openFiles.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { LogFile } from './logFile.ts';
 import { type RunOnce, runOnce } from './runOnce.ts';
@@ -60,7 +61,9 @@ export async function runPass<Name extends PassName>(
   }
   // A worker thread detects the dialect from the file alone, so it would miss `restamp`'s corrections.
   const fromThread =
-    dialect.restamp || pass.isShort?.(dialect) ? undefined : await log.inThread?.(name, control, options);
+    dialect.restamp || pass.isShort?.(dialect)
+      ? undefined
+      : await log.inThread?.(name, control, options).catch(noticeDeletion(log.fingerprint));
   const read = (source: ByteSource): Promise<PassResult<Name>> =>
     timed('pass', name, () => pass.read(yieldingSource(source), dialect, control, undefined, options));
   const samples = pass.isShort?.(dialect) ? log.decoded?.samples : undefined;

@@ -1,17 +1,23 @@
 import type { Dialect, FileHead, HeaderFinder, LogPart } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 import { clientReader } from './clients/reader.ts';
+import { loggerTextStart } from './layouts/loggerTextStart.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { genericLog } from './timed/index.ts';
+import { isHeader } from './unparsedLines.ts';
 import { zookeeper } from './zookeeper/index.ts';
 import { isServerClass } from './zookeeper/lineOwner.ts';
-import { withoutLoadedClasses } from './zookeeper/recognise.ts';
+import { CLASS_LOADED, withoutLoadedClasses } from './zookeeper/recognise.ts';
 
 // NiFi, Solr and HBase can run a server in their own process, and Kafka's scripts give the broker and ZooKeeper
 // one logging configuration. Only the logger shows which lines are the server's.
 
 /** Texts that a server's loggers contain, in full or abbreviated. */
 export const SERVER_MARKS = ['zookeeper.server.', 'o.a.z.s', 'ZooKeeperServer', 'ServerCnxn', 'QuorumPeer'];
+
+/** Whether a running server wrote a line of another program's log. Any program may load its classes. */
+export const isHeaderOfServer = (line: string): boolean =>
+  isHeader(line) && isServerLine(line.slice(loggerTextStart(line))) && !CLASS_LOADED.test(line);
 
 const KAFKA_HEADER = /^\[\d{4}-\d\d-\d\d [\d:,]{12}\] [A-Z]{4,5} /;
 /** The logger is the last name in parentheses. A collector may have added text after it. */

@@ -12,7 +12,6 @@ import { outerWrapperOf, sourceFilter, wrapperOf } from './layouts/wrappers.ts';
 import { ownLinesOnly } from './ownLinesOnly.ts';
 import { isRecognised, type Recognised } from './recognised.ts';
 import { genericLog } from './timed/index.ts';
-import { hidesServer } from './unparsedLines.ts';
 import { zookeeper } from './zookeeper/index.ts';
 
 /**
@@ -201,10 +200,7 @@ function otherSources(
   const programs = sources.slice(0, MAX_OTHER_SOURCES.other).flatMap(([source, own]): LogPart[] => {
     const found = recognise(own, others, wrapper);
     if (!found) return [];
-    const detected = found.format.isGeneric && hidesServer(own) ? { ...found, hidesServer: true } : found;
-    return [
-      { ...createPart(source, detected, sourceFilter(collector, source, lines)), isFromOwnServer: true },
-    ];
+    return [{ ...createPart(source, found, sourceFilter(collector, source, lines)), isFromOwnServer: true }];
   });
   const rest = unclaimed.filter(isInNone(programs));
   // A single line is no log by itself, but has its date where the other lines do.

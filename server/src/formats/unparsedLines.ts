@@ -2,40 +2,22 @@
 // from their log needs a warning.
 import { fieldsIn } from '../log/fieldNames.ts';
 import type { FileHead, Recognition } from '../log/format.ts';
-import { isServerLine } from './embeddedServer.ts';
 import { jsonValuesIn } from './layouts/jsonLine.ts';
 import { FRAME, loggerTextStart, STACK_TRACE } from './layouts/loggerTextStart.ts';
 import { outerWrapperOf } from './layouts/wrappers.ts';
 import { hasServerSign } from './zookeeper/serverSigns.ts';
 
 /** Whether a logger began a record on a line, in any layout. */
-function isHeader(line: string): boolean {
+export function isHeader(line: string): boolean {
   const text = fieldsIn(jsonValuesIn(line) ?? []).message?.text ?? line;
   return !FRAME.test(text) && loggerTextStart(text) !== undefined;
 }
 
-const MIN_UNPARSED_LINES = 10;
-/** A few lines of a start script, or of a library with its own logger, are usual. */
-const MIN_UNPARSED_SHARE = 0.2;
-
-/**
- * Says whose the lines in another layout seem to be, if a server log has many of them. `continuations` are the
- * lines of a sample that began none of its `records`.
- */
-export function writerOfUnparsed(
-  continuations: readonly string[],
-  records: number,
-): 'server' | 'other' | undefined {
-  const headers = continuations.length < MIN_UNPARSED_LINES ? [] : continuations.filter(isHeader);
-  if (headers.length < Math.max(MIN_UNPARSED_LINES, MIN_UNPARSED_SHARE * (records + headers.length)))
-    return undefined;
-  return headers.filter((line) => hasServerSign([line])).length * 2 > headers.length ? 'server' : 'other';
+/** Says who seems to have begun a record on a line, in any layout. Undefined if nobody did. */
+export function writerOfHeader(line: string): 'server' | 'other' | undefined {
+  if (!/\d:\d\d|^\{/.test(line) || !isHeader(line)) return undefined;
+  return hasServerSign([line]) ? 'server' : 'other';
 }
-
-/** Whether the sample of a source that was taken for another program has many lines of a server. */
-export const hidesServer = (lines: readonly string[]): boolean =>
-  lines.filter((line) => isHeader(line) && isServerLine(line.slice(loggerTextStart(line)))).length >=
-  MIN_UNPARSED_LINES;
 
 const WIDTHS = { min: 60, max: 300 };
 /** Some programs do not break a long word, such as a class path. */

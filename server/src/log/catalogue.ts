@@ -26,6 +26,8 @@ export const THREAD_DUMP = 'Full thread dump';
 export interface Catalogue {
   /** The text right before the message on every header line. Empty if the layout guarantees none. */
   readonly beforeMessage: string;
+  /** Says who wrote a line that begins no record here, if it would in another layout. */
+  writerOfHeader(line: Uint8Array): 'server' | 'other' | undefined;
   /** Returns the texts that the scan of a whole log searches for. Always returns the same array. */
   scanTexts(): readonly SearchText[];
   /** Whether the scan finds every wording of a kind, or this exception. */

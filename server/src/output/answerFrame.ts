@@ -1,12 +1,13 @@
 // What stands above and below the blocks of an answer.
 import { t } from '#translate';
-import type { IncidentsAnswer } from '../protocol/incidents.ts';
+import { type IncidentsAnswer, isOutsideLogs } from '../protocol/incidents.ts';
 import type { OutputBlock } from './blocks.ts';
 import { commonDay } from './countTable.ts';
 import { answerHeading, countTexts, omissionBlocks, outputStyleFor } from './incidentBlocks.ts';
 
 /** Counts the findings, names their day and time zone, and says what was not analysed. */
 export function headingBlocks(answer: IncidentsAnswer, zone: string): OutputBlock[] {
+  if (isOutsideLogs(answer)) return omissionBlocks(answer);
   const { incidents, problems } = answer;
   const hasNoTime = incidents.length === 0 && problems.length > 0 && problems.every(({ undated }) => undated);
   const day = commonDay(answer, outputStyleFor(zone, String));

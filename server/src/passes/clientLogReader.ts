@@ -9,6 +9,7 @@ import {
 import type { Dialect } from '../log/format.ts';
 import { NO_STAMP, type Stamp } from '../log/instant.ts';
 import type { SyslogWriter } from '../log/syslogHeader.ts';
+import type { UnparsedLines } from '../log/unparsed.ts';
 import { stampBefore, stampNearEnd } from '../reading/records/nearbyHeaders.ts';
 import type { BufferedBytes, FoundLine } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
@@ -24,6 +25,7 @@ import {
   OwnLines,
   type OwnText,
   type PrintedLine,
+  textOf,
 } from './ownLines.ts';
 import { type HourlyRecord, hourlyRecordIn, RepeatedAttempts, RepeatedLines } from './repeatedLines.ts';
 import { isAttemptLine } from './retries.ts';
@@ -34,6 +36,8 @@ export interface ClientLines {
   readonly lines: readonly DatedClientLine[];
   /** The first records that report a full disk. They are only counted, and identify no client. */
   readonly diskFull?: readonly Pick<DatedClientLine, 'line' | 'stamp'>[];
+  /** The lines that a server wrote, and that were not read as its log. */
+  readonly ofServer?: UnparsedLines;
   /** The known programs whose messages or loggers are in the log. */
   readonly programs?: readonly string[];
   /** In a syslog, the hosts and programs that wrote the lines. */
@@ -211,7 +215,7 @@ export class ClientLogReader {
     const finder = this.#dialect.headerFinder(line);
     const stamp = finder.stampAt(bytes, start, end);
     if (Number.isNaN(stamp) && finder.isFromOtherLog?.(bytes, 0, end)) return undefined;
-    const text = bytes.toString('utf8', start, end).trimEnd();
+    const text = textOf(bytes, start, end).trimEnd();
     // A line that only the collector dated continues the record that came just before it.
     const above = this.#remoteStamp ?? this.#kept.last?.stamp ?? NO_STAMP;
     const isJustAfter = stamp > above - 1_000 && stamp < above + MAX_COLLECTOR_LAG_MS;

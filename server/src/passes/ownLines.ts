@@ -10,6 +10,7 @@ import {
 } from '../log/syslogHeader.ts';
 import type { UnwrappedLine } from '../log/wrapping.ts';
 import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
+import { decodeLines } from '../reading/text/encodings.ts';
 
 /** How many bytes are read for a line and those below it. */
 export const MAX_BYTES = 4_096;
@@ -104,7 +105,7 @@ export class OwnLines {
       entry,
       own,
       rest,
-      below: () => (exported ? textsBelow(exported) : rest.toString()),
+      below: () => (exported ? textsBelow(exported) : textOf(rest, 0, rest.length)),
       linesToException: () => (isJoined ? 0 : linesToException(rest, exported !== undefined)),
     };
   }
@@ -116,7 +117,7 @@ export class OwnLines {
     for (let start = from, end: number, distance = 0; start < bytes.length; start = end + 1, distance++) {
       end = lineEnd(bytes, start);
       if (this.#finder.isFromOtherLog?.(bytes, start, end)) continue;
-      const { text: own, source } = this.#unwrap(bytes.toString('utf8', start, end).trimEnd());
+      const { text: own, source } = this.#unwrap(textOf(bytes, start, end).trimEnd());
       writer ??= source;
       if (source !== writer && source !== '') continue;
       text += `${own}\n`;
@@ -150,6 +151,15 @@ function textsBelow([writer, ...entries]: readonly SyslogLine[]): string {
   }
   return below;
 }
+
+/** Decodes some lines. At the end of the buffer, a character may be cut, which would look like another encoding. */
+export function textOf(bytes: Buffer, start: number, end: number): string {
+  let whole = end;
+  while (end === bytes.length && whole > start && (bytes[whole - 1] ?? 0) > MAX_ASCII) whole--;
+  return decodeLines(bytes.subarray(start, whole)) + bytes.toString('utf8', whole, end);
+}
+
+const MAX_ASCII = 0x7f;
 
 export function lineEnd(bytes: Uint8Array, from: number): number {
   const lineFeed = bytes.indexOf(LF, from);

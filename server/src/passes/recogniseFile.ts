@@ -14,6 +14,7 @@ import {
   type FormatVerdict,
   verdictInSeries,
   verdictOn,
+  withSecondLayout,
 } from '../formats/detect.ts';
 import type { FileHead } from '../log/format.ts';
 import type { LogCollector } from '../log/wrapping.ts';
@@ -29,7 +30,6 @@ import {
   SMALL_BYTES,
   wholeLinesAt,
   WINDOW_BYTES,
-  windowsIn,
 } from './sampleLines.ts';
 
 /** A file's format, and the lines that show it: its first lines, or some from each log in it. */
@@ -61,7 +61,31 @@ export async function recogniseFile(
   const isWhole = bytes.length === source.size;
   const head = { ...headOf(name, bytes, isWhole), mayHideSources: !isWhole };
   const first = await withConfiguration(await recogniseQueued(head), path);
-  return isWhole ? first : { ...(await searchRest(first, source, bytes)), firstLines: head };
+  const file = isWhole ? first : { ...(await searchRest(first, source, bytes)), firstLines: head };
+  return (await withLastLayout(file, head, source)) ?? file;
+}
+
+/** The end of a server log shows whether its layout has changed. */
+const END_BYTES = 8 << 10;
+
+async function withLastLayout(
+  file: RecognisedFile,
+  head: FileHead,
+  source: ByteSource,
+): Promise<RecognisedFile | undefined> {
+  const first = recognitionOf(file);
+  const isOneLog = first?.dialect.catalogue && !(first.parts ?? first.collector ?? first.standIn);
+  if (!isOneLog || (source.unpack && !head.isWhole)) return undefined;
+  const bytes = await wholeLinesAt(source, Math.max(0, source.size - END_BYTES), END_BYTES);
+  const finder = first.dialect.headerFinder();
+  let from = bytes.length;
+  while (from > 0) {
+    const start = from < 2 ? 0 : bytes.lastIndexOf('\n', from - 2) + 1;
+    if (!Number.isNaN(finder.stampAt(bytes, start, from))) break;
+    from = start;
+  }
+  const found = from < bytes.length && withSecondLayout(head, first, linesOf(bytes.subarray(from)));
+  return found ? { ...file, verdict: { found } } : undefined;
 }
 
 /** Searches for the logs that begin after a file's first `bytes`. */
@@ -214,20 +238,14 @@ async function searchAfterHead(first: RecognisedFile, source: ByteSource): Promi
 /** Finds a supported log after a script's output, or after the lines of other sources. */
 async function findLaterLog(head: FileHead, source: ByteSource): Promise<RecognisedFile | undefined> {
   const marks = identifyingTexts();
-  let tries = 0;
-  for (const from of windowsIn(source).reverse()) {
-    const bytes = await wholeLinesAt(source, from, WINDOW_BYTES);
-    if (!marks.some((mark) => bytes.includes(mark))) continue;
-    const file = recogniseHead({ ...head, lines: linesOf(bytes) });
-    const recognition = recognitionOf(file);
-    if (recognition?.collector) return file;
-    // If the lines name no source, the log must reach the end of the file. Otherwise the file only quotes it.
-    const isLast = from + WINDOW_BYTES >= source.size;
-    if (recognition && isLast && isMostlyScriptOutput(head)) return file;
-    if (++tries === MAX_TRIES) break;
-  }
-  return undefined;
+  const lastLines = await wholeLinesAt(source, Math.max(0, source.size - WINDOW_BYTES), WINDOW_BYTES);
+  const atEnd = marks.some((mark) => lastLines.includes(mark))
+    ? recogniseHead({ ...head, lines: linesOf(lastLines) })
+    : undefined;
+  const recognition = atEnd && recognitionOf(atEnd);
+  // If the lines name no source, the log must reach the end of the file. Otherwise the file only quotes it.
+  if (recognition && (recognition.collector || isMostlyScriptOutput(head))) return atEnd;
+  const lines = await findMarkedLines(source, marks);
+  const file = lines.length > 0 ? recogniseHead({ ...head, lines }) : undefined;
+  return file && recognitionOf(file)?.collector ? file : undefined;
 }
-
-/** How many windows may fail recognition. Another program may mention ZooKeeper's classes all the time. */
-const MAX_TRIES = 2;

@@ -1,13 +1,12 @@
 // Samples the lines after the head of a file, to recognise the logs that begin there.
 import { HEAD_BYTES, headOf, isSourcePrefix, SourceSampler } from '../formats/detect.ts';
 import { type LogCollector, SourcePrefix } from '../log/wrapping.ts';
+import { findText, type FoundLine } from '../reading/search/findText.ts';
 import { type ByteSource, bytesAt, yieldingSource } from '../reading/source/byteSource.ts';
-import { eachLine, linesWith } from '../reading/text/lines.ts';
+import { eachLine } from '../reading/text/lines.ts';
 import { Yielder } from '../reading/yielder.ts';
 
-/**
- * Up to this size, a whole file is searched for further logs. A larger one is only sampled in a few windows.
- */
+/** Up to this size, a compressed file is searched for further logs. */
 export const SMALL_BYTES = 4 << 20;
 export const WINDOW_BYTES = 16 << 10;
 const WINDOWS = 8;
@@ -22,14 +21,17 @@ const MAX_MARKED_LINES = 30;
  */
 export async function findMarkedLines(source: ByteSource, marks: readonly string[]): Promise<string[]> {
   const needles = marks.map((mark) => Buffer.from(mark));
-  const isSmall = source.size <= SMALL_BYTES;
+  const ranges =
+    source.size <= MAX_PARSED_BYTES
+      ? [{ from: Math.min(HEAD_BYTES, source.size), to: source.size }]
+      : windowsIn(source).map((from) => ({ from, to: from + WINDOW_BYTES }));
   const lines: string[] = [];
-  for (const from of isSmall ? [0] : windowsIn(source)) {
-    const bytes = await wholeLinesAt(source, from, isSmall ? source.size : WINDOW_BYTES);
-    for (const { start, end } of linesWith(bytes, needles))
-      if (from + end >= HEAD_BYTES && lines.length < MAX_MARKED_LINES)
-        lines.push(bytes.toString('utf8', start, end));
-  }
+  const add = (found: readonly FoundLine[]): boolean => {
+    for (const { bytes } of found)
+      if (bytes && lines.length < MAX_MARKED_LINES) lines.push(Buffer.from(bytes).toString());
+    return lines.length < MAX_MARKED_LINES;
+  };
+  for (const range of ranges) await findText(source, needles, add, {}, range);
   return lines;
 }
 
@@ -122,7 +124,7 @@ interface LineSample {
 }
 
 /** Returns the offsets of windows spread evenly over a file. The last one ends at the file's end. */
-export const windowsIn = ({ size }: ByteSource): number[] =>
+const windowsIn = ({ size }: ByteSource): number[] =>
   Array.from({ length: WINDOWS }, (_, at) =>
     Math.floor(((at + 1) * Math.max(0, size - WINDOW_BYTES)) / WINDOWS),
   );

@@ -3,6 +3,7 @@ import type { SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
 import { NO_STAMP } from '../log/instant.ts';
 import { mayBeginRun } from '../log/roleChangeFilter.ts';
+import { joinUnparsed, type UnparsedLines } from '../log/unparsed.ts';
 import { findHeaderBefore, stampBefore } from '../reading/records/nearbyHeaders.ts';
 import { rangeOfPrefix } from '../reading/search/prefixRange.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
@@ -20,7 +21,7 @@ import { type PackedTable, packTable, unpackTable } from './packedRows.ts';
 import type { Pass } from './pass.ts';
 import { type ProcessBoundary, readBoundary } from './processStart.ts';
 import { type RolesInTable, rolesInTable } from './rolesInTable.ts';
-import { matchesSeal, type ResumePoint, sealOf } from './seal.ts';
+import { checksumOf, type ResumePoint } from './seal.ts';
 import { searchMessages } from './searchMessages.ts';
 import { factsIn, type FoundFact, isReadInFull } from './serverFacts.ts';
 
@@ -43,6 +44,8 @@ export interface ScannedLog extends CommitSample {
   readonly boundaries: ReadonlyMap<number, ProcessBoundary>;
   /** The facts in the rows that are searched only for them, such as startup lines. */
   readonly bannerFacts: readonly FoundFact[];
+  /** The known messages that are in another layout, and so are missing from the table. */
+  readonly unparsed?: UnparsedLines | undefined;
 }
 
 type PackedScan = Omit<ScannedLog, 'table'> & { readonly table: PackedTable };
@@ -63,7 +66,9 @@ export const scanLog: Pass<ScannedLog> = {
     const size = own?.to ?? source.size;
     const { texts, skipped } = splitTexts(dialect.catalogue?.scanTexts() ?? [], fullTexts);
     const resume = earlier?.readTo;
-    const isGrown = resume && (await matchesSeal(source, resume.seal, resume.byte));
+    // The table has copies of lines, so every byte before that point must be unchanged.
+    const isGrown =
+      resume && source.size >= resume.byte && (await checksumOf(source, resume.byte)) === resume.seal;
     const { byte: from, line } = isGrown ? resume : { byte: own?.from ?? 0, line: own?.line ?? 0 };
     const last = Math.max(from, await findHeaderBefore(source, dialect, size));
     const body = await searchMessages(
@@ -96,9 +101,14 @@ export const scanLog: Pass<ScannedLog> = {
       facts: factsIn(rows, dialect),
       boundaries,
       bannerFacts: factsIn(bannerRows, dialect),
+      unparsed: [before?.unparsed, body.unparsed, tail.unparsed].reduce(joinUnparsed),
       readTo:
         last < size && !isInBatch
-          ? { byte: last, line: body.line, seal: await sealOf(source, last) }
+          ? {
+              byte: last,
+              line: body.line,
+              seal: await checksumOf(source, last, isGrown ? resume : undefined),
+            }
           : undefined,
     };
   },

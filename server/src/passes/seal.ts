@@ -1,4 +1,5 @@
 import { createHash, type Hash } from 'node:crypto';
+import { crc32 } from 'node:zlib';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 
 /** Where to resume reading a log after it has grown. A line starts there. */
@@ -6,7 +7,7 @@ export interface ResumePoint {
   readonly byte: number;
   /** 0-based. */
   readonly line: number;
-  /** A digest that verifies that the bytes before this point are unchanged. See {@link matchesSeal}. */
+  /** A digest that verifies that the bytes before this point are unchanged. */
   readonly seal: string;
 }
 
@@ -32,6 +33,22 @@ export async function sealOf(source: ByteSource, upTo: number): Promise<string> 
 /** Checks whether the first `upTo` bytes of a source still match a seal. Rejects with an I/O error. */
 export async function matchesSeal(source: ByteSource, seal: string, upTo: number): Promise<boolean> {
   return source.size >= upTo && (await sealOf(source, upTo)) === seal;
+}
+
+const CHUNK_BYTES = 256 << 10;
+
+/**
+ * Computes a seal of all of a source's first `upTo` bytes, for a result that has text. It continues the one of an
+ * `earlier` point. Rejects with an I/O error.
+ */
+export async function checksumOf(source: ByteSource, upTo: number, earlier?: ResumePoint): Promise<string> {
+  const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
+  let checksum = Number(earlier?.seal ?? 0);
+  for (let from = earlier?.byte ?? 0; from < upTo; from += CHUNK_BYTES) {
+    const count = await source.read(chunk.subarray(0, upTo - from), from);
+    checksum = crc32(chunk.subarray(0, count), checksum);
+  }
+  return String(checksum);
 }
 
 /**

@@ -3,6 +3,7 @@ import type { ScanMode, SearchText } from '../log/catalogue.ts';
 import type { Dialect } from '../log/format.ts';
 import type { Stamp } from '../log/instant.ts';
 import { isWarning, type LogRecord } from '../log/record.ts';
+import { joinUnparsed, oneUnparsedLine, type UnparsedLines } from '../log/unparsed.ts';
 import { findHeaderBefore, lineAfter } from '../reading/records/nearbyHeaders.ts';
 import { findText } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
@@ -31,6 +32,15 @@ export interface RecordRange {
   readonly endLine?: number | undefined;
 }
 
+export interface FoundMessages {
+  readonly table: ScanTable;
+  readonly counts: TextCounts;
+  /** The line at the end of the range. */
+  readonly line: number;
+  /** The lines with one of the texts that a server wrote in another layout. */
+  readonly unparsed: UnparsedLines | undefined;
+}
+
 /**
  * The size of the parts that a range is split into. After each part, the search drops the texts that have
  * reached their limit.
@@ -52,7 +62,7 @@ export async function searchMessages(
   range: RecordRange,
   { signal, progress }: TaskControl = {},
   floods = 0,
-): Promise<{ readonly table: ScanTable; readonly counts: TextCounts; readonly line: number }> {
+): Promise<FoundMessages> {
   const prepared = prepare(texts, dialect.catalogue?.beforeMessage ?? '');
   const { modes } = prepared;
   let searches = prepared.sorted.map(({ text, needle }) => new TextSearch(text, needle));
@@ -87,15 +97,17 @@ export async function searchMessages(
   // If the first parts were skipped, the lines are counted back from the end.
   let line = range.line;
   if (partResults.length < parts.length && range.endLine !== undefined) line = range.endLine - counted;
+  let unparsed: UnparsedLines | undefined;
   const tables = partResults.map(({ table, lineCount }) => {
     const columns = table.finish(line);
+    unparsed = joinUnparsed(unparsed, table.unparsed);
     line += lineCount;
     return columns;
   });
   const counts = allSearches
     .filter(({ count }) => count > 0)
     .map(({ text, count, outsideBursts }) => [text.text, { count, outsideBursts }] as const);
-  return { table: joinTables(tables, floods), counts: new Map(counts), line };
+  return { table: joinTables(tables, floods), counts: new Map(counts), line, unparsed };
 }
 
 interface PreparedTexts {
@@ -208,6 +220,7 @@ type MutableRow = { -readonly [Key in keyof TableRow]: TableRow[Key] };
 
 /** Collects the rows of one part, in file order. */
 class PartTable {
+  unparsed: UnparsedLines | undefined;
   readonly #modes: ReadonlyMap<string, ScanMode>;
   readonly #firstLine: number;
   readonly #columns = new Map<
@@ -227,12 +240,14 @@ class PartTable {
       const search = searches[index];
       if (!search?.needs(header, this)) continue;
       record ??= header.record();
-      if (!record) return;
+      if (!record) break;
       const { text, names, finds } = search.text;
       if (!finds) this.#add(record.kind, record);
       else if (finds === 'warning' ? isWarning(record) : finds === 'output' || hasText(record, text))
         this.#add(names[0], record);
     }
+    if (!record && Number.isNaN(header.stamp()) && header.isUnparsedHeader())
+      this.unparsed = joinUnparsed(this.unparsed, oneUnparsedLine(header.line));
   }
 
   /**
@@ -263,6 +278,11 @@ class PartTable {
         row.line += shift;
         row.endLine += shift;
       }
+    this.unparsed &&= {
+      ...this.unparsed,
+      first: this.unparsed.first + shift,
+      last: this.unparsed.last + shift,
+    };
     return this.#columns;
   }
 

@@ -7,7 +7,7 @@ import { REPLACEMENT_CHARACTER } from '../reading/records/block.ts';
 import { type BufferedBytes, type FoundLine, findText } from '../reading/search/findText.ts';
 import type { ByteSource } from '../reading/source/byteSource.ts';
 import { lineDecoder } from '../reading/text/encodings.ts';
-import { byteOrderMark } from '../reading/text/lines.ts';
+import { byteOrderMark, lineEnd } from '../reading/text/lines.ts';
 import { withoutColours } from '../reading/text/withoutColours.ts';
 import { type TaskControl, yieldToOthers } from '../reading/yielder.ts';
 
@@ -179,6 +179,14 @@ export class FoundHeader {
     const end = lineFeed < 0 ? this.#bytes.length : lineFeed;
     const textStart = start + byteOrderMark(this.#bytes, start, end);
     return stamp(this.#dialect.headerFinder(this.line).stampAt(this.#bytes, textStart, end));
+  }
+
+  /** Whether a server began a record on this line in another layout. Ask only if it has no {@link stamp}. */
+  isUnparsedHeader(): boolean {
+    const start = this.offset - this.#bufferOffset;
+    const end = lineEnd(this.#bytes, start);
+    if (this.#dialect.headerFinder(this.line).isFromOtherLog?.(this.#bytes, start, end)) return false;
+    return this.#dialect.catalogue?.writerOfHeader(this.#bytes.subarray(start, end)) === 'server';
   }
 
   /** Decodes the record that starts on this line, if there is one. */

@@ -1,27 +1,52 @@
-import { writerOfUnparsed } from '../formats/detect.ts';
-import { LF } from '../log/ascii.ts';
 import type { Dialect } from '../log/format.ts';
-import { type ByteSource, bytesAt } from '../reading/source/byteSource.ts';
+import { joinUnparsed, oneUnparsedLine, type UnparsedLines } from '../log/unparsed.ts';
+import type { ByteSource } from '../reading/source/byteSource.ts';
+import { eachLine } from '../reading/text/lines.ts';
 
-const WINDOWS = 8;
-const WINDOW_BYTES = 4 << 10;
+/** The dated lines of a server log that begin no record, by their writer. */
+export interface OtherLayouts {
+  readonly unparsed?: UnparsedLines | undefined;
+  readonly ofOtherProgram?: UnparsedLines | undefined;
+}
 
-/** Samples a server log for dated lines that begin no record. Rejects with an I/O error. */
-export async function findUnparsedLines(
+/** The bytes `[from, to)` of a record that has several lines, and its 0-based first line. */
+export interface ContinuedRecord {
+  readonly from: number;
+  readonly to: number;
+  readonly line: number;
+}
+
+/** A few lines of a start script, or of a library with its own logger, are usual. */
+const MIN_OTHER_LINES = 10;
+const MIN_OTHER_SHARE = 0.2;
+
+/** Examines the continuation lines of a log with so many `records`. Rejects with an I/O error. */
+export async function findOtherLayouts(
   source: ByteSource,
   dialect: Dialect,
-): Promise<ReturnType<typeof writerOfUnparsed>> {
-  const continuations: string[] = [];
-  let records = 0;
-  const step = Math.max(WINDOW_BYTES, Math.floor((source.size - WINDOW_BYTES) / (WINDOWS - 1)));
-  for (let from = 0; from < Math.min(source.size, WINDOWS * step); from += step) {
-    const bytes = await bytesAt(source, from, WINDOW_BYTES);
-    const finder = dialect.headerFinder();
-    let start = from === 0 ? 0 : bytes.indexOf(LF) + 1;
-    for (let end; (end = bytes.indexOf(LF, start)) >= 0; start = end + 1)
-      if (!Number.isNaN(finder.stampAt(bytes, start, end))) records++;
-      else if (!finder.isFromOtherLog?.(bytes, start, end))
-        continuations.push(bytes.toString('utf8', start, end).trimEnd());
+  continued: readonly ContinuedRecord[],
+  records: number,
+): Promise<OtherLayouts> {
+  const found: Record<'server' | 'other', UnparsedLines | undefined> = {
+    server: undefined,
+    other: undefined,
+  };
+  for (const { from, to, line: firstLine } of continued) {
+    const finder = dialect.headerFinder(firstLine);
+    let line = firstLine - 1;
+    await eachLine(
+      source,
+      (bytes, start, end) => {
+        line++;
+        if (!Number.isNaN(finder.stampAt(bytes, start, end)) || finder.isFromOtherLog?.(bytes, start, end))
+          return;
+        const writer = dialect.catalogue?.writerOfHeader(bytes.subarray(start, end));
+        if (writer) found[writer] = joinUnparsed(found[writer], oneUnparsedLine(line));
+      },
+      { from, to },
+    );
   }
-  return writerOfUnparsed(continuations, records);
+  const count = found.other?.count ?? 0;
+  const areMany = count >= Math.max(MIN_OTHER_LINES, MIN_OTHER_SHARE * (records + count));
+  return { ...(found.server && { unparsed: found.server }), ...(areMany && { ofOtherProgram: found.other }) };
 }

@@ -69,11 +69,17 @@ export interface IncidentsAnswer {
   servers: number;
   /** From the first record of these logs to the last. */
   span?: { from: number; to: number };
+  /** Present if no server log reaches into the requested time. The first omission then says when they end. */
+  outsideLogs?: true;
   /** The UTC offset of most logs in minutes, in which to show all times. If absent, use local time. */
   zoneOffsetMinutes?: number;
   /** Present if the logs do not show that time zone. */
   zoneAssumed?: true;
 }
+
+/** Whether an answer has nothing to count, because the logs are from another time. */
+export const isOutsideLogs = ({ outsideLogs, incidents, problems }: IncidentsAnswer): boolean =>
+  outsideLogs === true && incidents.length + problems.length === 0;
 
 /** Returns an answer's notes without its omissions, for outputs that show the omissions separately. */
 export const otherNotes = ({

@@ -150,6 +150,8 @@ export interface SessionsAnswer {
   sessions: ListedSession[];
   /** The number of matching sessions beyond the limit. */
   more: number;
+  /** Present if the logs have more sessions than can be indexed. */
+  isCut?: true;
   /** Groups of ids that have the same Java `Long.hashCode`. */
   collisions: { hash: number; ids: string[] }[];
   /** As in {@link SessionInLogs}. */

@@ -28,6 +28,8 @@ export interface Arguments {
   readonly schema: boolean;
   /** Whether a correlation prints the lines of every log, and incidents print all details. */
   readonly all: boolean;
+  /** The `--exit-code` option: whether the exit code says what was found. */
+  readonly exitsWithResult?: true;
   /** The `--window` option: how far a correlation looks to each side, in ms. */
   readonly windowMs?: number;
   readonly format: 'text' | 'markdown' | 'json' | 'prompt';
@@ -58,6 +60,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
     ...(values.output === undefined ? {} : { output: values.output }),
     ...(values.path === undefined ? {} : { znode: values.path }),
     ...(values.list ? { list: true } : {}),
+    ...(values['exit-code'] ? { exitsWithResult: true } : {}),
     schema: values.schema ?? false,
     all: values.all ?? false,
     ...(values.window === undefined ? {} : { windowMs: parseWindow(values.window) }),
@@ -103,6 +106,7 @@ function parseOptions(argv: readonly string[]): {
     json?: boolean;
     schema?: boolean;
     all?: boolean;
+    'exit-code'?: boolean;
     'no-clock-correction'?: boolean;
     'no-masking'?: boolean;
     'no-cache'?: boolean;
@@ -139,6 +143,7 @@ function parseOptions(argv: readonly string[]): {
         json: { type: 'boolean' },
         schema: { type: 'boolean' },
         all: { type: 'boolean' },
+        'exit-code': { type: 'boolean' },
         'no-clock-correction': { type: 'boolean' },
         'no-masking': { type: 'boolean' },
         'no-cache': { type: 'boolean' },

@@ -1,10 +1,12 @@
-import { join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { rmdir } from 'node:fs/promises';
+import { basename, join } from 'node:path';
 import { t } from '#translate';
 import type { Job, Outcome } from '../collect/job.ts';
 import { collectNamespace, currentContext } from '../collect/kubernetes.ts';
 import { ProgramError } from '../collect/program.ts';
-import { createFolder, saveNew } from '../collect/save.ts';
-import { collectHost, quoteWord, readScript } from '../collect/ssh.ts';
+import { createFolder, saveFailure, saveNew } from '../collect/save.ts';
+import { archiveNameOf, collectHost, quoteWord, readScript } from '../collect/ssh.ts';
 import { fitToWidth } from '../output/wrap.ts';
 import { COLLECTION_MARKER } from '../protocol/collect.ts';
 import { formatDataSize } from '../protocol/dataSize.ts';
@@ -75,7 +77,7 @@ async function collectAll(
   const { hosts, namespaces, folder, since, selector } = args;
   const context =
     hosts.length > 0 ? '' : (args.context ?? (await currentContext(signal).catch(askForContext)));
-  await createFolder(folder).catch((error: unknown) => {
+  const isNew = await createFolder(folder).catch((error: unknown) => {
     throw new UsageError(`--output ${folder}: ${(error as Error).message}`);
   });
   if (context) await say(t('Kubernetes context: {0}', context));
@@ -116,7 +118,7 @@ async function collectAll(
     return outcome;
   };
   const names = [...hosts, ...namespaces];
-  return withProgress(
+  const outcomes = await withProgress(
     () => mapConcurrently(names, context ? 1 : PARALLEL_HOSTS, collectOne),
     process.stderr,
     () =>
@@ -124,6 +126,25 @@ async function collectAll(
         ? undefined
         : t('Collecting… {0} of {1} done, {2}', done, names.length, formatDataSize(bytes)),
   );
+  await recordFailures(outcomes, folder, isNew);
+  return outcomes;
+}
+
+/** Leaves a record of each failure beside what was collected, or else removes the empty folder. */
+async function recordFailures(outcomes: readonly Outcome[], folder: string, isNew: boolean): Promise<void> {
+  const failed = outcomes.filter((outcome) => 'failure' in outcome);
+  if (failed.length === outcomes.length) {
+    const isNeededByRemedy = failed.some(({ remedy }) => remedy?.commands);
+    // This fails if another run is writing there.
+    if (isNew && !isNeededByRemedy) await rmdir(folder).catch(() => undefined);
+    if (isNew || !existsSync(join(folder, COLLECTION_MARKER))) return;
+  }
+  for (const { name, failure } of failed) {
+    const archive = archiveNameOf(name);
+    const savedName = basename(archive, '.tar.gz');
+    const isThere = [archive, savedName].some((file) => existsSync(join(folder, file)));
+    if (!isThere) await saveFailure(folder, savedName, failure);
+  }
 }
 
 /** ssh asks in the terminal, or with the program that SSH_ASKPASS names. */

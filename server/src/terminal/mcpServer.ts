@@ -12,7 +12,9 @@ import {
   type ProgressToken,
 } from '@modelcontextprotocol/sdk/types.js';
 import { once } from 'node:events';
+import { Readable } from 'node:stream';
 import { warn } from './display.ts';
+import { limitedMessages, MAX_MESSAGE_BYTES } from './mcpInput.ts';
 
 /** A Model Context Protocol server that offers only tools. */
 export interface ToolServer extends Pick<InitializeResult, 'serverInfo'> {
@@ -39,8 +41,17 @@ export async function serveTools(offer: ToolServer): Promise<void> {
     return offer.call(params.name, params.arguments, signal).finally(stop);
   });
   server.onerror = () => warn(t('mcp: ignored a line that is not one JSON-RPC 2.0 message'));
-  process.stdout.once('close', () => void server.close());
-  await server.connect(new StdioServerTransport());
+  process.stdout.once('close', () => {
+    // A file has no `unref`, and ends by itself.
+    if ('unref' in process.stdin) process.stdin.unref();
+    void server.close();
+  });
+  const refuse = (id: string | number | undefined): void => {
+    const message = `The message is larger than ${MAX_MESSAGE_BYTES >> 20} MiB. Save the text as a file beside the logs.`;
+    void transport.send({ jsonrpc: '2.0', id, error: { code: ErrorCode.InvalidRequest, message } });
+  };
+  const transport = new StdioServerTransport(Readable.from(limitedMessages(process.stdin, refuse)));
+  await server.connect(transport);
   await once(process, 'beforeExit');
 }
 

@@ -20,6 +20,7 @@ import { floodPrefix } from '../protocol/merged.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
+import { incompleteLines } from '../workspace/partlyRead.ts';
 import { unextractedNotes } from '../workspace/skippedFiles.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -81,6 +82,7 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     for (const note of undated?.notes ?? []) warn(note);
     if (folds && isComplete)
       warn(t('Repeats and long records are folded. Pipe the output to get whole records.'));
+    for (const line of incompleteLines(snapshot)) warn(line);
     const { parsed, skipped } = filter.counts;
     const { kept } = search.counts;
     if (args.filter && isComplete)
@@ -119,8 +121,6 @@ async function indexLogs(
     try {
       sources.push(await toMergeSource(dated, snapshot));
       for (const note of (await log.decoded?.notes()) ?? []) warn(t('{0}: {1}', file, note));
-      const problem = log.compressed?.problem();
-      if (problem !== undefined) warn(t('{0}: only partly read: {1}', file, problem));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;
       onUnreadable(dated, error);

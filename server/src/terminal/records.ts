@@ -6,6 +6,7 @@ import { listsBy } from '../log/listsBy.ts';
 import type { LogRecord } from '../log/record.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { chunksOf } from '../reading/records/eachRecord.ts';
+import { incompleteLines } from '../workspace/partlyRead.ts';
 import { type Arguments, UsageError } from './arguments.ts';
 import { displayPath, warn } from './display.ts';
 import { isPipe } from './expandPaths.ts';
@@ -62,9 +63,8 @@ export async function records(args: Arguments, print: Print): Promise<number> {
     const file = displayPath(log.uri);
     const sources = inFile.map((entry) => ({ file, log: entry.log, clock: entry.clock, node: entry.node }));
     count += await withInputs(sources, (inputs) => printAll(inputs, print));
-    const problem = log.compressed?.problem();
-    if (problem !== undefined) warn(t('{0}: only partly read: {1}', displayPath(log.uri), problem));
   }
+  for (const line of incompleteLines(opened.snapshot)) warn(line);
   if (unusable.length > 0) return 2;
   return count > 0 ? 0 : 1;
 }

@@ -1,9 +1,11 @@
 import { t } from '#translate';
-import { type ResolvedTime, resolveRange, resolveTime, zoneOf } from '../correlation/resolveTime.ts';
+import { dayIn, type ResolvedTime, resolveRange, resolveTime, zoneOf } from '../correlation/resolveTime.ts';
 import { type TimeDefaults, timeDefaults } from '../correlation/timeDefaults.ts';
 import type { Interval } from '../log/instant.ts';
 import { formatMoment } from '../log/zone.ts';
 import { misreadPartText, parseEnteredSpan, parseEnteredTime } from '../protocol/enteredTime.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../protocol/units.ts';
+import { dayText } from '../protocol/zoneTexts.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
 import { warn } from './display.ts';
@@ -38,12 +40,35 @@ export async function parseAtTime(
   return resolveTime(text, defaultsOf(args, snapshot));
 }
 
+const TIME_AGO = /^(\d{1,5})([dhm])$/;
+const MS_BY_UNIT: Readonly<Record<string, number>> = { d: DAY_MS, h: HOUR_MS, m: MINUTE_MS };
+
+/** Whether a typed time is counted from now. */
+export const isRelativeTime = (text = ''): boolean => text === 'yesterday' || TIME_AGO.test(text);
+
+/** Writes a time that is counted from now as a timestamp, and yesterday as a date. */
+async function withoutRelativeTime(
+  text: string | undefined,
+  defaults: TimeDefaults,
+): Promise<string | undefined> {
+  if (text === 'yesterday') {
+    const today = dayIn(await defaults.zone(), Date.now());
+    return dayText(Date.parse(today) - DAY_MS, 0);
+  }
+  const [, count, unit = ''] = TIME_AGO.exec(text ?? '') ?? [];
+  return count === undefined
+    ? text
+    : new Date(Date.now() - Number(count) * (MS_BY_UNIT[unit] ?? 0)).toISOString();
+}
+
 /** Returns the instants of --from and --to, if given. Says how they were read if the logs gave the time zone. */
 export async function parseTimeRange(args: TimeArguments, snapshot: Snapshot): Promise<Partial<Interval>> {
-  checkTime('--from', args.from);
-  checkTime('--to', args.to);
   const defaults = defaultsOf(args, snapshot);
-  const range = await resolveRange(args.from, args.to, defaults);
+  const from = await withoutRelativeTime(args.from, defaults);
+  const to = await withoutRelativeTime(args.to, defaults);
+  checkTime('--from', from, ', or 24h, 2d or yesterday');
+  checkTime('--to', to, ', or 24h, 2d or yesterday');
+  const range = await resolveRange(from, to, defaults);
   const readings: string[] = [];
   for (const end of ['from', 'to'] as const) {
     const at = range[end];

@@ -86,14 +86,24 @@ function mayFillGap(log: LogFile, { subject }: Gap, folder: string): boolean {
   );
 }
 
+/** Whether a collection is from the host or namespace whose failure a folder records. A later run adds it. */
+function replacesFailure({ folder, host }: Collection, failedFolder: string): boolean {
+  const name = basename(failedFolder);
+  const saved = join(dirname(dirname(failedFolder)), name);
+  return folder === saved || dirname(folder) === `${saved}.tar.gz!` || host === withoutDomain(name);
+}
+
 /** Names the logs that could not be collected, and how to get them. */
 export function gapNotes(files: readonly Unusable[], logs: readonly LogFile[]): string[] {
-  const lacksLog = (gap: Gap, folder: string): boolean =>
-    gap.kind === 'no-server-log'
+  const collections = collectionsAmong(files);
+  const lacksLog = (gap: Gap, folder: string): boolean => {
+    if (gap.kind === 'not-collected') return !collections.some((other) => replacesFailure(other, folder));
+    return gap.kind === 'no-server-log'
       ? !logs.some((log) => mayFillGap(log, gap, folder))
       : !NO_EVIDENCE.has(gap.kind) && !gap.subject.includes('-events.json');
+  };
   return describeGaps(
-    collectionsAmong(files).map(({ host, folder, gaps }) => ({
+    collections.map(({ host, folder, gaps }) => ({
       name: host ?? basename(folder),
       gaps: gaps.filter((gap) => lacksLog(gap, folder)),
     })),

@@ -1,17 +1,21 @@
+// The account of what an answer could not read. Every command, view and tool prints this one.
 import { t } from '#translate';
 import type { LogFile, Unusable } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import { alreadyRead } from '../files/passResults.ts';
 import { listsBy } from '../log/listsBy.ts';
+import { joinUnparsed, type UnparsedLines } from '../log/unparsed.ts';
+import { incompleteTexts } from '../protocol/omissions.ts';
 import { bytesOfBlocks } from '../reading/records/block.ts';
-import { wasTruncated } from '../reading/source/openFiles.ts';
+import { wasDeleted, wasTruncated } from '../reading/source/openFiles.ts';
 import { MAX_LINE_BYTES } from '../reading/text/lines.ts';
+import { gapNotes } from './collections.ts';
 import { shortList } from './skippedFiles.ts';
 import type { Snapshot } from './snapshot.ts';
 
 export type ReadFiles = Pick<
   Snapshot,
-  'logs' | 'otherLogs' | 'unreadable' | 'nonLogFiles' | 'isCut' | 'nameOf'
+  'logs' | 'otherLogs' | 'unreadable' | 'nonLogFiles' | 'leftOut' | 'isCut' | 'nameOf'
 >;
 
 /** More reasons than this share a note. */
@@ -23,8 +27,12 @@ export const incompleteFileNotes = (files: ReadFiles): string[] => [
   ...partlyReadNotes(files),
 ];
 
+/** The same for an answer that lists its unread files by itself, and has no field for omissions. */
+export const incompleteLines = (files: ReadFiles): string[] =>
+  incompleteTexts({ omissions: partlyReadNotes(files) });
+
 /** Names the files that an error or a limit kept from being read at all, with what to do. */
-export function notReadNotes({ unreadable, nonLogFiles, nameOf }: ReadFiles): string[] {
+function notReadNotes({ unreadable, nonLogFiles, nameOf }: ReadFiles): string[] {
   const unread = [
     ...unreadable.filter(({ isGone }) => !isGone),
     ...nonLogFiles.filter(({ isOverLimit }) => isOverLimit),
@@ -41,11 +49,14 @@ export function notReadNotes({ unreadable, nonLogFiles, nameOf }: ReadFiles): st
 }
 
 /**
- * Names what was read only in part, such as a large folder or a damaged archive. Damage is known only once
- * the logs have been read.
+ * Names what was collected or read only in part, such as a large folder or a damaged archive. Damage is known only
+ * once the logs have been read.
  */
-export function partlyReadNotes({ logs, otherLogs, isCut, nameOf }: ReadFiles): string[] {
-  const notes = new Set(isCut ? [t('A folder has too many files. Open its subfolders separately.')] : []);
+function partlyReadNotes({ logs, otherLogs, nonLogFiles, leftOut, isCut, nameOf }: ReadFiles): string[] {
+  const notes = new Set(gapNotes(nonLogFiles, logs));
+  if (isCut) notes.add(t('A folder has too many files. Open its subfolders separately.'));
+  const archives = leftOut.filter((file) => 'incomplete' in file).map(({ uri }) => nameOf(uri));
+  if (archives.length > 0) notes.add(t('Not read in full: {0}.', shortList(archives)));
   for (const log of [...logs, ...otherLogs]) {
     const problem = problemOf(log);
     if (problem !== undefined)
@@ -55,6 +66,8 @@ export function partlyReadNotes({ logs, otherLogs, isCut, nameOf }: ReadFiles): 
 }
 
 function problemOf(log: LogFile): string | undefined {
+  if (wasDeleted(log.fingerprint))
+    return t('the file was deleted or renamed while it was being read. Try again');
   if (wasTruncated(log.fingerprint))
     return t('the file was truncated or replaced while it was being read. Try again, with its rotated files');
   return log.shortfall ?? log.compressed?.problem() ?? longRecordProblem(log);
@@ -66,7 +79,17 @@ function misreadNotes(logs: readonly LogFile[], nameOf: Snapshot['nameOf']): str
     const names = new Set(logs.filter(isMeant).map(({ uri }) => nameOf(fileOf(uri))));
     return names.size > 0 ? [write(shortList([...names]))] : [];
   };
-  const unparsedIn = (log: LogFile): string | undefined => alreadyRead(log, 'serverFacts')?.unparsed;
+  const linesNote = (
+    linesIn: (log: LogFile) => UnparsedLines | undefined,
+    write: (places: string) => string,
+  ): string[] => {
+    const places = [...listsBy(logs, ({ uri }) => fileOf(uri))].flatMap(([file, parts]) => {
+      const lines = parts.map(linesIn).reduce(joinUnparsed);
+      const range = lines && [...new Set([lines.first + 1, lines.last + 1])].join('-');
+      return range === undefined ? [] : `${nameOf(file)}:${range}`;
+    });
+    return places.length > 0 ? [write(shortList(places))] : [];
+  };
   return [
     ...noteOn(
       ({ looksWrapped }) => looksWrapped === true,
@@ -76,20 +99,20 @@ function misreadNotes(logs: readonly LogFile[], nameOf: Snapshot['nameOf']): str
           names,
         ),
     ),
-    ...noteOn(
-      (log) => unparsedIn(log) === 'server',
-      (names) =>
+    ...linesNote(
+      (log) => alreadyRead(log, 'serverFacts')?.unparsed ?? alreadyRead(log, 'scanLog')?.unparsed,
+      (places) =>
         t(
-          "Many lines of {0} have a second layout and were not read, so the servers' states are not read from them. Put each layout in its own file.",
-          names,
+          'Lines of a server in a second layout were not read: {0}. Put each layout in its own file.',
+          places,
         ),
     ),
-    ...noteOn(
-      (log) => unparsedIn(log) === 'other' || log.recognition.hidesServer === true,
-      (names) =>
+    ...linesNote(
+      (log) => alreadyRead(log, 'serverFacts')?.ofOtherProgram ?? alreadyRead(log, 'clientLines')?.ofServer,
+      (places) =>
         t(
           'In {0}, the lines of a server and another program are mixed, and many were not read. Put each program in its own file, or export them with a field for the file or service.',
-          names,
+          places,
         ),
     ),
   ];

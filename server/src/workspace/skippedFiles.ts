@@ -4,19 +4,16 @@ import { t } from '#translate';
 import { MAX_NOTES_BYTES } from '../files/excerpts/notesLog.ts';
 import { alreadyRead } from '../files/passResults.ts';
 import { MAX_SERVERS } from './clocks/clockErrors.ts';
-import { gapNotes } from './collections.ts';
 import { distinctFiles } from './copies/distinctLogs.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /**
- * Returns notes on the files that were not collected, or not read because of a limit. They are complete only once the servers
- * have been identified. Never rejects.
+ * Returns notes on the files that a limit kept out of the analysis. They are complete only once the servers have been
+ * identified. Never rejects.
  */
 export async function skippedFileNotes(snapshot: Snapshot): Promise<string[]> {
-  const { leftOut, otherLogs, notes, nameOf } = snapshot;
-  const skipped = [...gapNotes(snapshot.nonLogFiles, snapshot.logs), ...unextractedNotes(snapshot)];
-  const archives = leftOut.filter((file) => 'incomplete' in file).map(({ uri }) => nameOf(uri));
-  if (archives.length > 0) skipped.push(t('Not read in full: {0}.', shortList(archives)));
+  const { otherLogs, notes, nameOf } = snapshot;
+  const skipped = unextractedNotes(snapshot);
   const servers = snapshot.ensembleIfBuilt?.members.filter(({ node }) =>
     node.logs.some(({ dialect }) => dialect.messages),
   );

@@ -3,6 +3,8 @@ import { t } from '#translate';
 import { MINUTE_MS } from '../protocol/units.ts';
 
 export const MANIFEST_NAME = 'collected.txt';
+/** Has a folder with a manifest for each host or namespace that failed. */
+export const FAILED_FOLDER = 'not-collected';
 export const JOURNAL_NAME = 'journal.log';
 export const MANIFEST_TITLE = 'log-lens collect 1';
 /** More than the longest list of gaps needs. */
@@ -21,6 +23,7 @@ function addFlag(path: string): string {
 
 /** Says what each kind of gap lacks, and how to get it. `collect/collect.sh` writes the same keys. */
 const GAP_TEXTS = {
+  'not-collected': () => t('Nothing could be collected. Collect it again.'),
   'not-root': () => t("Other users' logs may be missing. Collect again with --sudo."),
   unreadable: (paths) => t('No permission to read {0}.', paths),
   'no-server-log': (configs, first) =>

@@ -52,8 +52,11 @@ export async function* unpackGzip(source: ByteSource, control: TaskControl): Asy
 
 /** Throws {@link Damaged} unless only zeros follow, which tapes and copies leave as padding. */
 async function checkTrailingBytes(source: ByteSource, from: number): Promise<void> {
-  const rest = new Uint8Array(Math.min(MAX_HEADER_BYTES, source.size - from));
-  if (isZeros(rest.subarray(0, await source.read(rest, from)))) return;
+  const chunk = new Uint8Array(Math.min(MAX_HEADER_BYTES, source.size - from));
+  let position = from;
+  while (position < source.size && isZeros(chunk.subarray(0, await source.read(chunk, position))))
+    position += chunk.length;
+  if (position >= source.size) return;
   if (from === 0) throw new Damaged(t('the {0} data is corrupt', 'gzip'));
   throw new Damaged(t('{0} bytes of trailing garbage after the {1} data', source.size - from, 'gzip'));
 }

@@ -18,7 +18,7 @@ import type { RosterNode } from '../../workspace/nodes/rosterNode.ts';
 import { nodeOfPodLog } from '../../workspace/nodes/stated.ts';
 import { syslogHostOf } from '../../workspace/nodes/syslogHost.ts';
 import { originOf, processName } from '../../workspace/origin.ts';
-import { partlyReadNotes } from '../../workspace/partlyRead.ts';
+import { incompleteLines } from '../../workspace/partlyRead.ts';
 import { readServerLogs } from '../../workspace/readServerLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { limitRawSamples, slowRawSamples } from './rawSamples.ts';
@@ -94,7 +94,7 @@ export async function mergeSources(
     return [];
   });
   const limit = snapshot.skippedNote === '' ? [] : [t('{0}.', snapshot.skippedNote)];
-  return { sources: sources.flat(), notes: [...limit, ...partlyReadNotes(snapshot), ...notes] };
+  return { sources: sources.flat(), notes: [...limit, ...incompleteLines(snapshot), ...notes] };
 }
 
 /** Indexes a log that has dates. Rejects with an I/O error or the signal's reason. */

@@ -5,8 +5,11 @@ import { markLogText } from '../../output/assistant.ts';
 import { maskedNote } from '../../output/secrets.ts';
 import type { AskAnswer, AskParams } from '../../protocol/assistants.ts';
 import { maskerOf } from '../../workspace/masker.ts';
+import { incompleteLines } from '../../workspace/partlyRead.ts';
 import { snapshotOfText } from '../../workspace/pastedText.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
 import { TooManyFiles } from '../../workspace/workspace.ts';
+import { limitedNotes } from './answerText.ts';
 import { correlateAnswer } from './correlateAnswer.ts';
 import { incidentsAnswer } from './incidentsAnswer.ts';
 import { validateInput, type ToolInput, stringArgument } from './input.ts';
@@ -32,6 +35,10 @@ const toolHandlers: Readonly<Record<ToolName, (context: ToolContext, input: Tool
     merge: mergeAnswer,
     znodes: znodesAnswer,
   };
+
+/** Puts what was not read above a tool's answer, unless the answer has it in its own place. */
+const withAccount = (text: string, snapshot: Snapshot): string =>
+  [...limitedNotes(incompleteLines(snapshot)).filter((line) => !text.includes(line)), text].join('\n');
 
 const isTool = (name: string): name is ToolName => Object.hasOwn(tools, name);
 
@@ -61,9 +68,14 @@ export async function ask(
       pastedText === undefined
     )
       return {
-        text: markLogText([t('No logs found under {0}.', names.base), unreadNote(context)].join('\n').trim()),
+        text: markLogText(
+          withAccount(
+            [t('No logs found under {0}.', names.base), unreadNote(context)].join('\n').trim(),
+            snapshot,
+          ),
+        ),
       };
-    const text = markLogText(await toolHandlers[tool](context, validatedInput));
+    const text = markLogText(withAccount(await toolHandlers[tool](context, validatedInput), snapshot));
     const shouldMask = snapshot.settings.masksSecrets && hasSecret(text);
     return { text: shouldMask ? `${maskerOf(snapshot)(text)}\n${maskedNote()}` : text };
   } catch (error) {

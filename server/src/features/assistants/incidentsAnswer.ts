@@ -6,6 +6,8 @@ import { markLogText, toAssistantRows } from '../../output/assistant.ts';
 import { findingBlocks } from '../../output/findingBlocks.ts';
 import { answerHeading, outputStyleFor } from '../../output/incidentBlocks.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
+import { isOutsideLogs, otherNotes } from '../../protocol/incidents.ts';
+import { incompleteTexts } from '../../protocol/omissions.ts';
 import { hasKnownLines, noKnownLinesText } from '../explain/explain.ts';
 import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, numberArgument, parseTimeRange, stringArgument } from './input.ts';
@@ -24,7 +26,7 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
     return noKnownLinesText();
   const { shown: answer } = await prepareForDisplay(rawAnswer, snapshot, false);
   const zone = mostCommonZone(await snapshot.ensemble(control.signal));
-  const { incidents: all, notes } = answer;
+  const { incidents: all } = answer;
   const foldedCount = answer.recurrences.reduce((sum, { incidents: { length } }) => sum + length - 1, 0);
   const hasEvidence = all.length - foldedCount <= MAX_WITH_EVIDENCE;
   const shown = hasEvidence
@@ -41,12 +43,12 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
   // The summary and the notes are on the first page only.
   const overview = [
     ...(isGrouped ? answer.summary.map(({ words }) => markLogText(words)) : []),
-    ...limitedNotes(notes),
+    ...limitedNotes([...incompleteTexts(answer), ...otherNotes(answer)]),
     unreadNote(context),
   ];
   return joinWithinLimit(
     [
-      answerHeading(answer, zone),
+      isOutsideLogs(answer) ? '' : answerHeading(answer, zone),
       ...(skip === 0 ? overview : []),
       rows.length > 0 ? untrustedTextNote() : '',
       hasEvidence && foldedCount === 0

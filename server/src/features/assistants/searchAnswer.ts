@@ -9,7 +9,6 @@ import type { Span } from '../../log/instant.ts';
 import { markedQuote } from '../../output/assistant.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { maskerOf } from '../../workspace/masker.ts';
-import { partlyReadNotes } from '../../workspace/partlyRead.ts';
 import { printedForms, printedZxids } from '../../zookeeper/ids.ts';
 import { asWrittenNotes, withFilter } from '../allLogs/recordFilter.ts';
 import { allDatedLogs, hasDates, toMergeSource } from '../allLogs/sources.ts';
@@ -51,7 +50,6 @@ export async function searchAnswer(context: ToolContext, input: ToolInput): Prom
       ? []
       : [t('Large files of raw tcpmon data skipped: {0}. To search one, pass it as "file".', skippedCount)];
   const results = await searchFiles(context, files, { ...query, span }, problems);
-  problems.unshift(...partlyReadNotes(snapshot));
   const matchingFiles = results.filter(({ count }) => count > 0);
   const total = matchingFiles.reduce((sum, { count }) => sum + count, 0);
   const searchedLogs = files.length === 1 ? t('1 log') : t('{0} logs', files.length);

@@ -5,6 +5,7 @@ import { toAssistantRows } from '../../output/assistant.ts';
 import { outputStyleFor } from '../../output/incidentBlocks.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { disruptionBlocks } from '../../output/verdictEntry.ts';
+import { otherNotes } from '../../protocol/incidents.ts';
 import { withOtherLines } from '../sessions/otherLines.ts';
 import { explainSessionId } from '../sessions/session.ts';
 import { isFault, sessionText, zoneOfSession } from '../sessions/sessionText.ts';
@@ -46,7 +47,7 @@ export async function sessionAnswer(context: ToolContext, input: ToolInput): Pro
     ...rest.flatMap((section) => `\n${section}`.split('\n')),
   ];
   return joinWithinLimit(
-    [untrustedTextNote(), ...limitedNotes(answer.logs?.notes ?? []), unreadNote(context)],
+    [untrustedTextNote(), ...limitedNotes(answer.logs ? otherNotes(answer.logs) : []), unreadNote(context)],
     rows,
     (omitted) => t('… {0} more. Search for {1} with from and to.', omitted, answer.id),
   );

@@ -20,6 +20,7 @@ import { zoneByMessages } from '../../workspace/clocks/zoneByMessages.ts';
 import { zoneBySockets } from '../../workspace/clocks/zoneBySockets.ts';
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
+import { incompleteLines } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
 import { unusedSettingNotes } from '../../workspace/unusedSettings.ts';
@@ -54,6 +55,7 @@ export async function clocks(
     ...(reference && { reference }),
     nodes: answers.flatMap(({ nodes }) => nodes),
     notes: [
+      ...incompleteLines(snapshot),
       ...unusedSettingNotes(snapshot),
       ...others.map(({ node }) =>
         t('Another ensemble is measured against its own reference clock, {0}.', node),

@@ -28,7 +28,7 @@ import { isOnlyInWrongList } from '../../workspace/nodes/membership.ts';
 import { reasonText } from '../../workspace/nodes/ownerTexts.ts';
 import { lastRole, type RolePeriod } from '../../workspace/nodes/roles.ts';
 import { isUnsynced } from '../../workspace/nodes/unsynced.ts';
-import { partlyReadNotes } from '../../workspace/partlyRead.ts';
+import { incompleteLines } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
 
@@ -59,8 +59,8 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
       ...roster.unassignedLogs,
     ].map(({ uri }) => uri),
     notes: [
+      ...incompleteLines(snapshot),
       ...notes,
-      ...partlyReadNotes(snapshot),
       ...(snapshot.skippedNote === '' ? [] : [t('{0}.', snapshot.skippedNote)]),
     ],
     ...(roster.assignmentNotes.length > 0 && { assignmentNotes: [...roster.assignmentNotes] }),

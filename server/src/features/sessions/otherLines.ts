@@ -4,7 +4,7 @@ import { readLines, recordOnLine } from '../../files/blockCache.ts';
 import { knownPart, knownPartIn } from '../../files/knownLines.ts';
 import { withoutColourCodes } from '../../log/copiedText.ts';
 import { instant } from '../../log/instant.ts';
-import type { SessionAnswer, SessionLine } from '../../protocol/session.ts';
+import type { SessionAnswer, SessionInLogs, SessionLine } from '../../protocol/session.ts';
 import { truncated } from '../../protocol/truncated.ts';
 import { findReferences, logsToSearch } from '../../search/references.ts';
 import { searchTargetOfSession } from '../../search/searchTarget.ts';
@@ -43,6 +43,8 @@ export async function withOtherLines(
   const known: Location[] = [];
   const dated: SessionLine[] = [];
   let omitted = 0;
+  let seen = answer.logs?.seen;
+  const catalogue = answer.logs && (await snapshot.sessions.about(id, { signal }));
   for (const datedLog of logs) {
     const { uri } = datedLog.log;
     const found = await findReferences(logsToSearch([datedLog.log]), target, undefined, { signal });
@@ -53,6 +55,8 @@ export async function withOtherLines(
     const rows = await readRows(datedLog, lines, isShared);
     for (const { times } of cutMiddle(rows, MAX_ROWS)) omitted += times;
     dated.push(...rows);
+    if (named.length > 0 && catalogue && !catalogue.covers(datedLog.log))
+      seen = await withMentions(seen, datedLog, named);
   }
   const inNotes = await referencesInNotes(snapshot, target, known, { signal });
   const noted = new Map(
@@ -66,11 +70,42 @@ export async function withOtherLines(
   const otherLines = [...dated, ...notedLines];
   return {
     ...answer,
+    ...(answer.logs && seen && { logs: { ...answer.logs, seen } }),
     ...(otherLines.length > 0 && { otherLines }),
     ...(omitted > 0 && { omittedLines: omitted }),
     ...(skipsServerLogs && { skipsServerLogs }),
   };
 }
+
+type Seen = NonNullable<SessionInLogs['seen']>;
+
+/** Adds the lines of a log that has no index of sessions, such as an application's. Rejects with an I/O error. */
+async function withMentions(
+  seen: Seen | undefined,
+  { log, clock }: DatedLog,
+  lines: readonly number[],
+): Promise<Seen> {
+  const ends = [seen?.first ?? [], seen?.last ?? []].flat();
+  for (const line of hasDates(log) ? [lines[0] ?? 0, lines.at(-1) ?? 0] : []) {
+    const record = await recordOnLine(log, line);
+    if (record && Number.isFinite(record.stamp))
+      ends.push({
+        uri: log.uri,
+        line,
+        byteOffset: record.byteOffset,
+        instant: clock.toInstant(record.stamp),
+      });
+  }
+  const [first, ...later] = ends.sort((a, b) => a.instant - b.instant);
+  return {
+    logs: (seen?.logs ?? 0) + 1,
+    lines: (seen?.lines ?? 0) + lines.length,
+    ...(first && { first, last: later.at(-1) ?? first }),
+  };
+}
+
+const hasDates = ({ dialect }: DatedLog['log']): boolean =>
+  dialect.timeBase === 'local' || dialect.timeBase === 'utc';
 
 const shortened = (text: string): string => truncated(withoutColourCodes(text).trim(), MAX_TEXT_LENGTH);
 
@@ -87,8 +122,7 @@ async function readRows(
   lines: readonly number[],
   isShared: boolean,
 ): Promise<SessionLine[]> {
-  const { catalogue, sessions, timeBase } = log.dialect;
-  const hasDates = timeBase === 'local' || timeBase === 'utc';
+  const { catalogue, sessions } = log.dialect;
   const rows = new Map<string | number, SessionLine>();
   for (const line of lines) {
     const record = await recordOnLine(log, line);
@@ -100,7 +134,7 @@ async function readRows(
     }
     const [written = ''] = await readLines(log, line, line);
     if (catalogue && sessions?.parseLine(written)?.step) continue;
-    const isDated = hasDates && record !== undefined && Number.isFinite(record.stamp);
+    const isDated = hasDates(log) && record !== undefined && Number.isFinite(record.stamp);
     const hit = isDated ? hitOf(record, clock, instant(0)) : undefined;
     const quotable = isShared ? knownPartIn(log, written, line) : written;
     const text = shortened(hit?.line === line ? hit.text : quotable);

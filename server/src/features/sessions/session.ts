@@ -294,7 +294,7 @@ export function catalogueNotes(catalogue: SessionCatalogue, nameOf: (uri: string
   ];
 }
 
-function catalogueOmissions(catalogue: SessionCatalogue, nameOf: (uri: string) => string): string[] {
+export function catalogueOmissions(catalogue: SessionCatalogue, nameOf: (uri: string) => string): string[] {
   return [
     ...catalogue.skipped.map(({ log, why }) => t('{0}: {1}.', nameOf(log.uri), why)),
     ...(catalogue.isCut

@@ -1,7 +1,17 @@
 import { formatSessionId, readSessionId } from '../../zookeeper/ids.ts';
 import type { ListedSession, SessionsAnswer, SessionsParams } from '../../protocol/session.ts';
-import type { UnreadFile } from '../../protocol/unread.ts';
-import { sharedMyids, toSessionLocation, type SessionLookup, catalogueNotes } from './session.ts';
+import { otherNotes } from '../../protocol/incidents.ts';
+import { incompleteTexts } from '../../protocol/omissions.ts';
+import { incompleteLines } from '../../workspace/partlyRead.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
+import {
+  sharedMyids,
+  toSessionLocation,
+  type SessionLookup,
+  catalogueNotes,
+  catalogueOmissions,
+} from './session.ts';
 
 const DEFAULT_LIMIT = 1_000;
 /** The number of sessions looked up before yielding to other requests. */
@@ -13,7 +23,7 @@ const BATCH_SIZE = 500;
  */
 export async function sessions(
   { query, limit = DEFAULT_LIMIT }: SessionsParams,
-  { catalogue, nameOf, unread = [] }: SessionLookup & { readonly unread?: readonly UnreadFile[] },
+  { catalogue, nameOf, snapshot }: SessionLookup & { readonly snapshot?: Snapshot },
   signal?: AbortSignal,
 ): Promise<SessionsAnswer> {
   const index = await catalogue.ids();
@@ -42,6 +52,7 @@ export async function sessions(
     });
   }
   const count = query === undefined || query.trim() === '' ? ids.length : matching.length;
+  const omissions = catalogueOmissions(catalogue, nameOf);
   return {
     sessions: listed,
     more: count - listed.length,
@@ -49,8 +60,13 @@ export async function sessions(
       hash: readSessionId(group[0] ?? 0n).hash,
       ids: group.map(formatSessionId),
     })),
-    notes: catalogueNotes(catalogue, nameOf),
-    unread: [...unread],
+    ...(catalogue.isCut && { isCut: true }),
+    notes: [
+      ...(snapshot ? incompleteLines(snapshot) : []),
+      ...incompleteTexts({ omissions }),
+      ...otherNotes({ omissions, notes: catalogueNotes(catalogue, nameOf) }),
+    ],
+    unread: snapshot ? listUnreadFiles(snapshot) : [],
     pending: catalogue.pending.map(({ uri }) => uri),
   };
 }

@@ -8,6 +8,7 @@ import type { ZnodeCopy, Znodes } from '../../protocol/znodes.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { dataCopiesOf, serverOfCopy } from '../../workspace/dataCopies.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
+import { incompleteLines } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isInCutArchive, missingCopyNotes } from './missingCopies.ts';
 
@@ -66,6 +67,7 @@ export async function znodes(
       pair.verdict === 'same' && (isCut[pair.a] || isCut[pair.b]) ? { ...pair, verdict: 'unknown' } : pair,
     ),
     notes: [
+      ...incompleteLines(snapshot),
       ...missingCopyNotes(snapshot, places),
       ...(uncounted.length > 0 && copies.length > 1
         ? [t('Not compared, because the znodes cannot be counted: {0}.', uncounted.join(t(', ')))]

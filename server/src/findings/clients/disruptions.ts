@@ -14,7 +14,7 @@ import type { SessionAnswer, SessionDisruption, SessionInLogs } from '../../prot
 import type { Statement } from '../../protocol/statements.ts';
 import { titleFrom } from '../../protocol/title.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
-import { notReadNotes } from '../../workspace/partlyRead.ts';
+import { incompleteFileNotes } from '../../workspace/partlyRead.ts';
 import type { SessionCatalogue } from '../../workspace/sessions/sessionCatalogue.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { formatSessionId, parseSessionId } from '../../zookeeper/ids.ts';
@@ -81,7 +81,7 @@ export async function withDisruptions(
   const [owner] = (await clientLogsOf(snapshot)).flatMap((client) =>
     client.sessions.filter((session) => session.id === id).map((session) => ({ client, session })),
   );
-  const logs = answer.logs && withNotes(answer.logs, notReadNotes(snapshot), undefined);
+  const logs = answer.logs && withNotes(answer.logs, incompleteFileNotes(snapshot), undefined);
   if (!owner && !logs) return answer;
   const records = sessionRecordsOf(id, logs && (await snapshot.sessions.knownAbout(id)), owner);
   const withClient = { ...answer, ...(logs && { logs }), ...clientAndTimeout(records) };

@@ -71,6 +71,15 @@ export async function coverageNotes(
   return [...notes, ...allClearNotes(cluster, span, requestedSpan, counts)];
 }
 
+/** Says when the server logs end or begin, if none reaches into the requested time. */
+export function outsideLogsNote({ span, ensemble }: Cluster, { from, to }: Span): string | undefined {
+  if (!span || (from <= span.to && to >= span.from)) return undefined;
+  const moment = formatMoment(from > span.to ? span.to : span.from, mostCommonZone(ensemble));
+  return from > span.to
+    ? t('The server logs end at {0}, before the requested time.', moment)
+    : t('The server logs begin at {0}, after the requested time.', moment);
+}
+
 /** Describes GC logs alone, whose pauses are too short for an incident. */
 async function longestPauseNotes(cluster: Cluster): Promise<string[]> {
   const longest = isOnlyGcLogs(cluster) ? longestOf(await pausesOfGcOnlyServers(cluster)) : undefined;
@@ -111,8 +120,7 @@ function allClearNotes(
 ): string[] {
   const { servers, ensemble } = cluster;
   const moment = (at: number): string => formatMoment(instant(at), mostCommonZone(ensemble));
-  if (requestedSpan.from > span.to || requestedSpan.to < span.from)
-    return [t('The logs cover only {0} to {1}.', moment(span.from), moment(span.to))];
+  if (outsideLogsNote(cluster, requestedSpan) !== undefined) return [];
   const availability = servers.map((server) => ({ server, ...availableSpan(server) }));
   const partial = availability.filter(
     (entry) =>

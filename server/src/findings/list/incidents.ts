@@ -25,7 +25,7 @@ import { summarise } from '../summary.ts';
 import { withVerdicts } from '../verdict/verdict.ts';
 import { withOtherLines } from './besideFindings.ts';
 import { quietServerNotes, unseenRolloutNotes } from './blindSpots.ts';
-import { coverageNotes } from './incidentCoverage.ts';
+import { coverageNotes, outsideLogsNote } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
 import { withLastPass } from './lastPass.ts';
 import { lineNotes } from './lineNotes.ts';
@@ -145,6 +145,8 @@ async function incidentsOfEnsemble(
     [...unreadNotes, ...problemOmissions, ...patternResult.omissions],
     isTerse,
   );
+  const outsideNote = outsideLogsNote(cluster, { from, to });
+  if (outsideNote !== undefined) omissions.unshift(outsideNote);
   const otherWarnings = await unusualInExcerpts(cluster, [...described, ...problems], { from, to });
   const counts = {
     isTerse,
@@ -198,6 +200,7 @@ async function incidentsOfEnsemble(
     pending,
     servers: countServers(cluster),
     ...toProtocolSpan(cluster),
+    ...(outsideNote !== undefined && { outsideLogs: true }),
   };
 }
 

@@ -53,6 +53,7 @@ export function joinIncidents(answers: readonly IncidentsAnswer[]): IncidentsAns
     ...(spans.length > 0 && {
       span: { from: Math.min(...spans.map(({ from }) => from)), to: Math.max(...spans.map(({ to }) => to)) },
     }),
+    ...(answers.every(({ outsideLogs }) => outsideLogs) && { outsideLogs: true }),
     ...(zoneOffsetMinutes !== undefined && { zoneOffsetMinutes }),
     ...(zoneAssumed && { zoneAssumed }),
   };

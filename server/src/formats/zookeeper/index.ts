@@ -87,7 +87,7 @@ function recogniseOtherLayout(head: FileHead): Recognition | undefined {
   return undefined;
 }
 
-const usualLevel: UsualLevel = (className, message) =>
+export const usualLevel: UsualLevel = (className, message) =>
   classify(className, message.trimEnd())?.row.levels[0] ?? 'INFO';
 
 /**

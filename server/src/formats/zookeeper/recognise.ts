@@ -31,7 +31,7 @@ const headersAmong = (lines: readonly string[]): { readonly header: Header; read
   });
 
 /** What a server's classes log in any program that loads them: the banner, and every uncaught exception. */
-const CLASS_LOADED = /Server environment:|Thread Thread\[.{0,200}\] died/;
+export const CLASS_LOADED = /Server environment:|Thread Thread\[.{0,200}\] died/;
 
 /** Drops the lines of a server's classes that do not show a running server, if `file` is a client's log. */
 export const withoutLoadedClasses = (lines: readonly string[], file = lines): readonly string[] =>

@@ -1,6 +1,8 @@
 import { inEveryLanguage } from '../../zookeeper/exceptions/systemErrors.ts';
+import { TAB } from '../../log/ascii.ts';
 import { type Catalogue, type ScanMode, type SearchText, THREAD_DUMP } from '../../log/catalogue.ts';
 import { listsBy } from '../../log/listsBy.ts';
+import { writerOfHeader } from '../unparsedLines.ts';
 import { catalogue, SCANNED_EXCEPTIONS } from './catalogue/index.ts';
 import type { CatalogueRow } from './catalogue/row.ts';
 
@@ -70,6 +72,7 @@ const LEVEL_TEXTS = ['WARN', 'ERROR', 'FATAL'].map((text): SearchText => ({
 
 const isException = (name: string): boolean => SCANNED_EXCEPTIONS.some((text) => text === name);
 
+const decoder = new TextDecoder();
 let scanTexts: readonly SearchText[] | undefined;
 const scannedNames = new Map<string, boolean>();
 const textsByNames = new Map<string, readonly SearchText[]>();
@@ -85,6 +88,8 @@ function textsOf(names: readonly string[]): readonly SearchText[] {
 /** The search texts for ZooKeeper's own layout, derived from the catalogue when they are first needed. */
 export const searchTexts: Catalogue = {
   beforeMessage: '] - ',
+  // Stack frames are most of the lines that begin no record.
+  writerOfHeader: (line) => (line[0] === TAB ? undefined : writerOfHeader(decoder.decode(line))),
   scanTexts: () =>
     (scanTexts ??= [
       ...textsOfRows(catalogue.filter(({ scan, describesServer }) => scan ?? describesServer)),

@@ -22,6 +22,19 @@ const truncatedVersions = new Set<string>();
 /** Whether a read found a file shorter than this version of it, as after `copytruncate`. */
 export const wasTruncated = (version: string): boolean => truncatedVersions.has(version);
 
+const deletedVersions = new Set<string>();
+
+/** Whether a read found this version of a file deleted. */
+export const wasDeleted = (version: string): boolean => deletedVersions.has(version);
+
+/** Returns a handler that rethrows the errors of reading a file. It remembers a deletion, which callers may ignore. */
+export const noticeDeletion =
+  (version: string) =>
+  (error: unknown): never => {
+    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT') deletedVersions.add(version);
+    throw error;
+  };
+
 /** A file that stays open for a while, because opening it takes longer than reading a block. */
 export interface CachedFileHandle {
   /** Passes its bytes to `use`, as `withFile` does. Rejects with an I/O error. */
@@ -48,7 +61,10 @@ export function cachedFile(path: string, version: string): CachedFileHandle {
       },
     };
   };
-  return { read: (use) => withCachedFile(key, path, (source) => use(upToSize(source))) };
+  return {
+    read: (use) =>
+      withCachedFile(key, path, (source) => use(upToSize(source))).catch(noticeDeletion(version)),
+  };
 }
 
 async function withCachedFile<Result>(

@@ -85,6 +85,7 @@ export async function factsInWholeLog(log: LogFile, control?: TaskControl): Prom
     hasMissingLines: ends.hasMissingLines || hasMissingLines,
     hasOnlyWarnings: ends.hasOnlyWarnings && !scan.roles.hasInfoLines,
     unread: undefined,
+    unparsed: scan.unparsed,
   };
 }
 

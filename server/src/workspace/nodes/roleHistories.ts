@@ -29,7 +29,7 @@ export function roleHistoriesOf(
     const clock = clocks.get(log.uri);
     const hasRoles = log.dialect.catalogue !== undefined;
     // `partlyReadNotes` names the logs whose lines were not understood.
-    if (!hasRoles || !facts || !clock || log.looksWrapped || facts.unparsed === 'server') return [];
+    if (!hasRoles || !facts || !clock || log.looksWrapped || mayHideRoles(facts)) return [];
     const name = nameOf(log.uri);
     const disorder = isFiltered(facts) ? undefined : disorderOf(facts, name);
     if (disorder === undefined) return roleHistoryOf(log, facts, clock, name) ?? [];
@@ -80,6 +80,11 @@ export function roleHistoriesOf(
   );
   return { roleHistories, notes: [...disorders, ...notes] };
 }
+
+/** A restart alone logs more lines than this. */
+const MIN_HIDING_LINES = 10;
+
+const mayHideRoles = ({ unparsed }: LogFacts): boolean => (unparsed?.count ?? 0) >= MIN_HIDING_LINES;
 
 /** Cuts the history of an overlapping log down to the periods that its sources do not cover. */
 function outside(

@@ -86,6 +86,11 @@ export class SessionCatalogue {
     return catalogue;
   }
 
+  /** Whether the lines of a log are among those that it counts. */
+  covers({ uri }: LogFile): boolean {
+    return this.#tables.some(({ log }) => log.uri === uri);
+  }
+
   /** Logs whose time zone is only assumed, so that their times may be off by hours. */
   get logsWithAssumedZone(): readonly Pick<DatedTable, 'log' | 'clock'>[] {
     return this.#tables.filter(
