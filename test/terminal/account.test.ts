@@ -152,3 +152,22 @@ it('mcp refuses a message that is too large, and goes on', async () => {
   assert.match(replies[1] ?? '', /"id":"last","error"/);
   assert.match(replies[2] ?? '', /"result":\{\}/);
 });
+
+it("reads a client's log in GBK as it does in UTF-8", async () => {
+  const thread = 'main-SendThread(10.0.0.1:2181):ClientCnxn$SendThread@1290';
+  const logWith = (error: Buffer): Buffer =>
+    Buffer.concat(
+      [1, 3, 5, 7].flatMap((second) => [
+        Buffer.from(
+          `2026-01-08 10:00:0${second},010 [myid:] - WARN  [${thread}] - Session 0x0 for server 10.0.0.1/10.0.0.1:2181, Closing socket connection. Attempting reconnect except it is a SessionExpiredException.\njava.net.ConnectException: `,
+        ),
+        error,
+        Buffer.from('\n'),
+      ]),
+    );
+  const answerFor = async (error: Buffer): Promise<string> =>
+    (await runCli(['incidents', '.'], { cwd: new LogFolder({ 'app.log': logWith(error) }).path })).out;
+  const inUtf8 = await answerFor(Buffer.from('拒绝连接'));
+  assert.match(inUtf8, /refused the connection/);
+  assert.equal(await answerFor(Buffer.from('bedcbef8c1acbdd3', 'hex')), inUtf8);
+});

@@ -1,6 +1,7 @@
 import { isUtf8 } from 'node:buffer';
 import { analyse, detect } from 'chardet';
 import { LF, SPACE } from '../../log/ascii.ts';
+import { hasChineseError } from '../../zookeeper/exceptions/systemErrors.ts';
 
 /** How many bytes decide a text's encoding. */
 export const ENCODING_SAMPLE_BYTES = 1024;
@@ -14,7 +15,9 @@ const UNSUPPORTED = /^(?:UTF-32|ISO-2022-[KC])/;
 /** Names the encoding of a sample. It is repeated, because chardet needs more than a few characters. */
 export function encodingOf(sample: Uint8Array): string {
   if (isUtf8(sample)) return 'UTF-8';
-  const name = detect(Buffer.alloc(ENCODING_SAMPLE_BYTES, sample));
+  // It takes some of these short texts for Korean, even then.
+  const ofError = ['GB18030', 'Big5'].find((name) => hasChineseError(new TextDecoder(name).decode(sample)));
+  const name = ofError ?? detect(Buffer.alloc(ENCODING_SAMPLE_BYTES, sample));
   return name === null || UNSUPPORTED.test(name) ? 'UTF-8' : name;
 }
 

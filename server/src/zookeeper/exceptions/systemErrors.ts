@@ -113,6 +113,9 @@ const inWordsOfGlibc = (text: string): string =>
     return englishTexts.get(run) ?? run;
   });
 
+export const hasChineseError = (text: string): boolean =>
+  text.match(new RegExp(CHINESE_RUN, 'g'))?.some((run) => inWordsOfGlibc(run) !== run) ?? false;
+
 /** Returns all texts of the system error that has this English text, or else only that text. */
 export const inEveryLanguage = (text: string): readonly string[] =>
   Object.values(TEXTS).find(([english]) => english === text) ?? [text];
