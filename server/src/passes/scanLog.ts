@@ -21,7 +21,7 @@ import { type PackedTable, packTable, unpackTable } from './packedRows.ts';
 import type { Pass } from './pass.ts';
 import { type ProcessBoundary, readBoundary } from './processStart.ts';
 import { type RolesInTable, rolesInTable } from './rolesInTable.ts';
-import { checksumOf, type ResumePoint } from './seal.ts';
+import { finalSealOf, matchesTextSeal, type ResumePoint, textSealOf } from './seal.ts';
 import { searchMessages } from './searchMessages.ts';
 import { factsIn, type FoundFact, isReadInFull } from './serverFacts.ts';
 
@@ -60,15 +60,14 @@ export const scanLog: Pass<ScannedLog> = {
   canResume: true,
   pack: (scanned): PackedScan => ({ ...scanned, table: packTable(scanned.table) }),
   unpack: (packed) => ({ ...(packed as PackedScan), table: unpackTable((packed as PackedScan).table) }),
-  read: async (source, dialect, control = {}, earlier, { share = 1, fullTexts = [], isInBatch } = {}) => {
+  read: async (source, dialect, control = {}, earlier, options = {}) => {
+    const { share = 1, fullTexts = [], isInBatch, isRotated } = options;
     const isSmall = isReadInFull(source.size, share);
     const own = dialect.prefix && !isSmall ? await rangeOfPrefix(source, dialect.prefix, control) : undefined;
     const size = own?.to ?? source.size;
     const { texts, skipped } = splitTexts(dialect.catalogue?.scanTexts() ?? [], fullTexts);
     const resume = earlier?.readTo;
-    // The table has copies of lines, so every byte before that point must be unchanged.
-    const isGrown =
-      resume && source.size >= resume.byte && (await checksumOf(source, resume.byte)) === resume.seal;
+    const isGrown = resume && (await matchesTextSeal(source, resume));
     const { byte: from, line } = isGrown ? resume : { byte: own?.from ?? 0, line: own?.line ?? 0 };
     const last = Math.max(from, await findHeaderBefore(source, dialect, size));
     const body = await searchMessages(
@@ -107,7 +106,7 @@ export const scanLog: Pass<ScannedLog> = {
           ? {
               byte: last,
               line: body.line,
-              seal: await checksumOf(source, last, isGrown ? resume : undefined),
+              seal: await (isRotated ? finalSealOf(source, last) : textSealOf(source, last, before?.readTo)),
             }
           : undefined,
     };

@@ -35,21 +35,36 @@ export async function matchesSeal(source: ByteSource, seal: string, upTo: number
   return source.size >= upTo && (await sealOf(source, upTo)) === seal;
 }
 
-const CHUNK_BYTES = 256 << 10;
-
 /**
- * Computes a seal of all of a source's first `upTo` bytes, for a result that has text. It continues the one of an
- * `earlier` point. Rejects with an I/O error.
+ * Computes the seal of a result that has copies of lines, so that any edit before `upTo` must show. It continues
+ * an `earlier` point that has been checked. Rejects with an I/O error.
  */
-export async function checksumOf(source: ByteSource, upTo: number, earlier?: ResumePoint): Promise<string> {
+export async function textSealOf(source: ByteSource, upTo: number, earlier?: ResumePoint): Promise<string> {
+  const start = earlier && !earlier.seal.startsWith(SIZE_MARK) ? earlier : undefined;
   const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
-  let checksum = Number(earlier?.seal ?? 0);
-  for (let from = earlier?.byte ?? 0; from < upTo; from += CHUNK_BYTES) {
+  let checksum = Number(start?.seal ?? 0);
+  for (let from = start?.byte ?? 0; from < upTo; from += CHUNK_BYTES) {
     const count = await source.read(chunk.subarray(0, upTo - from), from);
     checksum = crc32(chunk.subarray(0, count), checksum);
   }
   return String(checksum);
 }
+
+/**
+ * A cheaper seal for such a result, which any growth breaks. It finds a rotated file again after a rename, when its
+ * modification time shows that it was not edited. Rejects with an I/O error.
+ */
+export const finalSealOf = async (source: ByteSource, upTo: number): Promise<string> =>
+  `${SIZE_MARK}${source.size} ${await sealOf(source, upTo)}`;
+
+/** Checks a seal of either of these two kinds. Rejects with an I/O error. */
+export async function matchesTextSeal(source: ByteSource, { byte, seal }: ResumePoint): Promise<boolean> {
+  const compute = seal.startsWith(SIZE_MARK) ? finalSealOf : textSealOf;
+  return source.size >= byte && (await compute(source, byte)) === seal;
+}
+
+const CHUNK_BYTES = 256 << 10;
+const SIZE_MARK = 'size ';
 
 /**
  * Computes a digest of a source's first bytes, which finds a log again after it has grown or been renamed.

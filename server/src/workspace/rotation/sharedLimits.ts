@@ -50,9 +50,11 @@ export class SharedRowLimit {
   async scan(log: LogFile, control: TaskControl): Promise<void> {
     const { first = NaN, last = NaN } = await readOnce(log, 'serverFacts');
     // Files that cover the same time are different logs, whatever their names.
-    if (!(last <= this.#scannedFrom + MAX_OVERLAP_MS)) this.#counts = new Map();
+    const isEarlier = last <= this.#scannedFrom + MAX_OVERLAP_MS;
+    const isRotated = isEarlier && this.#scannedFrom < Infinity;
+    if (!isEarlier) this.#counts = new Map();
     this.#scannedFrom = first;
-    planReading(log, { fullTexts: fullTexts(this.#counts) });
+    planReading(log, { fullTexts: fullTexts(this.#counts), isRotated });
     this.#counts = addCounts(this.#counts, (await readOnce(log, 'scanLog', control)).counts);
   }
 }
