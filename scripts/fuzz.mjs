@@ -2,7 +2,6 @@ import { randomInt } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { bundleTests } from '../test/runner/bundleTests.mjs';
 import { root } from '../test/runner/testFiles.mjs';
 import { fuzzGuided } from './fuzzGuided.mjs';
 
@@ -29,8 +28,7 @@ const minutes = Number(values.minutes);
 const folder = path.join(root, 'dist-test', `fuzz-${process.pid}`);
 process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }));
 if (values.guided && minutes > 0) process.exit(await fuzzGuided({ minutes, only: values.only, folder }));
-const [bundle] = (await bundleTests(['test/properties/all.ts'], folder)).keys();
-const { properties } = await import(bundle);
+const { properties } = await import('../test/properties/all.ts');
 const chosen = properties.filter(({ name }) => name.includes(values.only));
 if (!(minutes > 0) || chosen.length === 0) {
   console.error(USAGE);

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { bundleTests } from '../test/runner/bundleTests.mjs';
+import { bundleTests } from './mutate/bundleTests.mjs';
 import { root } from '../test/runner/testFiles.mjs';
 
 /** The fuzzer's package. It is fetched on first use, because it is 30 MB and no test needs it. */

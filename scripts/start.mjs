@@ -105,7 +105,7 @@ async function openDesktop(folders) {
 }
 
 async function serve(folders, port, openBrowser) {
-  const installed = await ensureVsCodeServer('1.100');
+  const installed = await ensureVsCodeServer();
   const profile = path.join(cacheFolder, 'start-profile');
   const runFolder = createRunFolder();
   const server = await startServer({

@@ -1,6 +1,5 @@
 import { createHash } from 'node:crypto';
 import { basename, dirname, join } from 'node:path';
-import { listsBy } from '../../server/src/log/listsBy.ts';
 
 const DATE_SUFFIX = /[._-]\d{4}-\d\d-\d\d[\d_.-]{0,30}?(?=\.[a-z]|$)/;
 const NUMBER_SUFFIX = /\.\d+(?=(?:\.gz|\.current)?$)/;
@@ -22,7 +21,7 @@ export function filesToRemove(
   const rotated = paths
     .filter((path) => unrotated(path) !== path)
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  const chosen = [...listsBy(rotated, unrotated).values()].flatMap((parts) => {
+  const chosen = [...Map.groupBy(rotated, unrotated).values()].flatMap((parts) => {
     const middle = parts.slice(1, -1).sort((a, b) => draw(a) - draw(b));
     return middle.slice(0, Math.ceil(middle.length / 2));
   });

@@ -53,7 +53,7 @@ async function chooseEditor(profile) {
   }
   console.log('Neither code nor codium is on PATH. Using a downloaded VS Code instead.');
   return {
-    file: await downloadDesktop(releases['1.100'].vscode),
+    file: await downloadDesktop(releases.latest.desktop),
     args: [`--extensions-dir=${path.join(profile, 'extensions')}`],
   };
 }

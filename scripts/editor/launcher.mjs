@@ -22,7 +22,7 @@ const settingsForTests = {
 };
 
 const request = readCommandLine(process.argv.slice(2));
-const version = process.env.LOG_LENS_EDITOR_VERSION ?? '1.100';
+const version = process.env.LOG_LENS_EDITOR_VERSION;
 const limitMs = Number(process.env.LOG_LENS_EDITOR_LIMIT_MS ?? 600_000);
 /** How long the workbench may take to load. It is generous, because a busy machine is very slow. */
 const pageLimitMs = 120_000;
@@ -50,6 +50,7 @@ async function launch() {
     server: await ensureVsCodeServer(version),
     runFolder,
     settings: { ...(request.tests && settingsForTests), ...settingsIn(request.userDataFolder) },
+    node: process.env.LOG_LENS_EDITOR_NODE,
     forTests: true,
     isLean: true,
     env: { LOG_LENS_TEST_OUTPUT: outputFile, LOG_LENS_TEST_ENTRY: request.tests ?? '' },

@@ -16,15 +16,17 @@ export const samplesFolder = path.join(projectRoot, 'samples');
  * @typedef {object} Release
  * @property {string} vscode the version that `vscode.version` reports
  * @property {string} codeServer the npm version of `code-server` that bundles that VS Code
+ * @property {string} desktop the version to download where the server does not run
  */
 
 /**
- * The oldest VS Code that the extension supports, and the newest that code-server bundles.
- * @type {Record<'1.100' | 'latest', Release>}
+ * The newest VS Code that code-server bundles, and the oldest that the extension supports. For the latter,
+ * code-server has no release from 1.123 to 1.132, so only the desktop runs the floor itself.
+ * @type {Record<'oldest' | 'latest', Release>}
  */
 export const releases = {
-  '1.100': { vscode: '1.100.3', codeServer: '4.100.3' },
-  latest: { vscode: '1.151.0', codeServer: '4.151.0' },
+  oldest: { vscode: '1.133.0', codeServer: '4.133.0', desktop: '1.123.0' },
+  latest: { vscode: '1.151.0', codeServer: '4.151.0', desktop: '1.151.0' },
 };
 
 /** Whether the VS Code server runs on this platform without a compiler. Otherwise desktop VS Code is used. */

@@ -35,6 +35,7 @@ const programmingTools =
  * @param {string} options.runFolder where sockets and temporary files go
  * @param {string} [options.dataFolder] where user data goes; in the run folder by default
  * @param {object} [options.settings] user settings that override the defaults
+ * @param {string} [options.node] the Node that runs it and its extensions; this one by default
  * @param {number} [options.port] a free port by default
  * @param {boolean} [options.forTests] allow a page to run an extension's tests in the extension host; toasts are
  *   off then
@@ -49,6 +50,7 @@ export async function startServer(options) {
     server,
     runFolder,
     settings,
+    node = process.execPath,
     port = 0,
     forTests = false,
     extensions = [],
@@ -81,7 +83,7 @@ export async function startServer(options) {
     ...(forTests ? ['--enable-smoke-test-driver'] : []),
     ...extensions.filter(isPackage).flatMap((file) => ['--install-extension', file, '--start-server']),
   ];
-  const child = spawn(process.execPath, args, {
+  const child = spawn(node, args, {
     stdio: ['ignore', 'pipe', 'pipe'],
     // The server gets its own process group, so that extension hosts end with the server.
     detached: true,

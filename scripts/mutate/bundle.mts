@@ -3,7 +3,7 @@ import { join, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Metafile, Plugin } from 'esbuild';
 import { parseSync } from 'oxc-parser';
-import { bundleTests, withSourcePaths } from '../../test/runner/bundleTests.mjs';
+import { bundleTests, withSourcePaths } from './bundleTests.mjs';
 import { root } from '../../test/runner/testFiles.mjs';
 
 const TEST_PROCESS = 'scripts/mutate/testProcess.mts';

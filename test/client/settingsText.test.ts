@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import * as fc from 'fast-check';
-import { parse, type ParseError } from 'jsonc-parser/lib/esm/main.js';
+import { parse, type ParseError } from 'jsonc-parser';
 import { withEntries } from '../../client/src/settings/settingsText.ts';
 import { commentedSettings } from '../support/commentedSettings.mjs';
 

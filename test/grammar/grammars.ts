@@ -2,8 +2,12 @@ import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { createOnigScanner, createOnigString, type IOptions, loadWASM } from 'vscode-oniguruma';
-import { INITIAL, parseRawGrammar, Registry, type IGrammar } from 'vscode-textmate';
+import oniguruma, { type IOptions } from 'vscode-oniguruma';
+import textmate, { type IGrammar } from 'vscode-textmate';
+
+// Node cannot tell the exports of these bundles.
+const { INITIAL, parseRawGrammar, Registry } = textmate;
+const { createOnigScanner, createOnigString, loadWASM } = oniguruma;
 
 /** The formats that have a grammar. Each is also the name of its fixture folder. */
 export const formats = [

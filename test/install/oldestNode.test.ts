@@ -4,12 +4,11 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'node:test';
-import { installProgram } from '../support/condaForge.ts';
+import { installOldestNode } from '../support/condaForge.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { writeLogs } from '../windows/logs.mjs';
 
-/** That of VS Code 1.100. */
-const oldestNode = installProgram('node', 'nodejs=20');
+const oldestNode = installOldestNode();
 
 function answersOf(node: string, folder: string): Record<string, { error?: string }> {
   const output = join(new LogFolder({}).path, 'answers.json');
@@ -19,7 +18,7 @@ function answersOf(node: string, folder: string): Record<string, { error?: strin
 
 it(
   'gives the same answers on the Node of the oldest supported VS Code',
-  { skip: !oldestNode && 'needs micromamba, which installs Node 20' },
+  { skip: !oldestNode && 'needs micromamba, which installs Node 24' },
   () => {
     const folder = join(new LogFolder({}).path, 'logs');
     writeLogs(folder);

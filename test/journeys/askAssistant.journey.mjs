@@ -40,8 +40,6 @@ export default async (open) => {
     await warning.waitFor();
     await workbench.screenshot('ask-chat-warning');
     await warning.getByRole('button', { name: 'Put in Chat' }).click();
-    // The oldest VS Code has the chat's command, but no chat without an extension that provides one.
-    if (!workbench.isLatest) return await assertCopied(workbench);
     await assertUnsentInChat(workbench);
 
     const withoutChat = await openAtError(true);

@@ -20,15 +20,14 @@ echo '==== log-lens archive ===='
 cat "$HOME/$2.tgz"
 `;
 
-/** Only the newest VS Code server comes with a built terminal, so the oldest stops after the questions. */
-export default async (open, { latest }) => {
+export default async (open) => {
   const folder = createRunFolder();
   try {
     const workbench = await open({
       extension: await packagedExtension(),
       folder,
       hasWorkspace: false,
-      env: latest ? createHosts(folder) : undefined,
+      env: createHosts(folder),
       settings: {
         'terminal.integrated.gpuAcceleration': 'off',
         'terminal.integrated.env.linux': { KUBECONFIG: 'from-settings' },
@@ -48,7 +47,7 @@ export default async (open, { latest }) => {
     await waitForMessage('Name every ZooKeeper host');
     await workbench.press('Enter');
     await waitForMessage('How far back?');
-    if (latest) await collectAndOpen(workbench, folder);
+    await collectAndOpen(workbench, folder);
   } finally {
     removeRunFolder(folder);
   }

@@ -15,11 +15,10 @@ const SHUTDOWN_LIMIT_MS = 15_000;
 /**
  * Starts a VS Code server with the extension, and a headless browser. Together they show one window at a time.
  * @param {object} [options]
- * @param {boolean} [options.latest] the newest VS Code instead of the oldest supported one
  * @param {string} [options.extension] the folder or .vsix of the extension; defaults to the project
  * @param {Record<string, string | undefined>} [options.env] changes to the server's environment
  */
-export async function startEditorHost({ latest = false, extension = projectRoot, env } = {}) {
+export async function startEditorHost({ extension = projectRoot, env } = {}) {
   const runFolder = createRunFolder();
   const dataFolder = path.join(runFolder, 'data');
   const inUserData = (name) => path.join(dataFolder, 'data/User', name);
@@ -31,7 +30,7 @@ export async function startEditorHost({ latest = false, extension = projectRoot,
     removeRunFolder(runFolder);
   };
   try {
-    const installed = await ensureVsCodeServer(latest ? 'latest' : '1.100');
+    const installed = await ensureVsCodeServer();
     server = await startServer({
       server: installed,
       runFolder,
@@ -53,7 +52,6 @@ export async function startEditorHost({ latest = false, extension = projectRoot,
   const countInLog = (text) => server.output().split(text).length - 1;
 
   return {
-    latest,
     server,
     runFolder,
     stop,

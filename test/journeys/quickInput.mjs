@@ -64,7 +64,7 @@ export function quickInput(page) {
           await page.keyboard.press('F1');
           return input
             .fill(`>${title}`, { timeout: 5_000 })
-            .then(() => choose(new RegExp(`^(.*: )?${escapeRegExp(title)}$`), 10_000))
+            .then(() => choose(new RegExp(`^(.*: )?${RegExp.escape(title)}$`), 10_000))
             .then(
               () => true,
               async () => {
@@ -103,7 +103,7 @@ export function quickInput(page) {
       ),
 
     /** @param {string} label the exact label of the item to click in the open quick pick */
-    choosePickItem: (label) => choose(new RegExp(`^${escapeRegExp(label)}$`)),
+    choosePickItem: (label) => choose(new RegExp(`^${RegExp.escape(label)}$`)),
 
     /**
      * Moves the selection of the open quick pick down until it is on a matching row.
@@ -194,8 +194,4 @@ export function quickInput(page) {
       if (!(await closesWithin(10_000))) throw new Error(`Cannot go to line ${line}`);
     },
   };
-}
-
-function escapeRegExp(text) {
-  return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

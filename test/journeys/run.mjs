@@ -15,9 +15,8 @@ const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 
 /**
  * Runs the end-to-end UI tests, test/journeys/*.journey.mjs, one after another. Each exports a `name` and a
- * default function, which gets `open` from windows.mjs, and `{ latest }`.
+ * default function, which gets `open` from windows.mjs.
  * @param {object} [options]
- * @param {boolean} [options.latest] in the newest VS Code instead of the oldest supported one
  * @param {string[]} [options.files] only these, as paths from the project root
  * @param {string} [options.only] runs only journeys whose file name contains this text
  * @returns {Promise<import('../runner/stageResult.mjs').StageResult>}
@@ -26,7 +25,7 @@ export function runJourneys(options = {}) {
   return withSetupFailures(() => runAll(options));
 }
 
-async function runAll({ latest = false, files, only = '' }) {
+async function runAll({ files, only = '' }) {
   const names = (files ?? fs.readdirSync(journeysFolder))
     .map((file) => path.basename(file))
     .filter((name) => name.endsWith('.journey.mjs') && name.includes(only));
@@ -34,16 +33,16 @@ async function runAll({ latest = false, files, only = '' }) {
     console.log('Journeys need the VS Code server, which is set up for Linux on x64 only: none ran.');
     return { passed: 0, failed: 0, skipped: names.length };
   }
-  await ensureVsCodeServer(latest ? 'latest' : '1.100');
+  await ensureVsCodeServer();
   await ensureChromium();
   const result = { passed: 0, failed: 0, failures: [], secondsByFile: {} };
-  const windows = new Windows(latest);
+  const windows = new Windows();
   const stopAndExit = () => void windows.stop().then(() => process.exit(130));
   for (const signal of signals) process.once(signal, stopAndExit);
   for (const file of inRunningOrder(names)) {
     const journey = await import(pathToFileURL(path.join(journeysFolder, file)).href);
     const started = Date.now();
-    const failure = await runJourney(journey, path.basename(file, '.journey.mjs'), windows, latest);
+    const failure = await runJourney(journey, path.basename(file, '.journey.mjs'), windows);
     const seconds = (Date.now() - started) / 1000;
     console.log(`  ${failure ? '✘' : '✔'} ${journey.name} (${seconds.toFixed(1)} s)`);
     result.secondsByFile[`test/journeys/${file}`] = seconds;
@@ -66,14 +65,14 @@ function inRunningOrder(names) {
 }
 
 /** @returns {Promise<Error | undefined>} the error, if the journey failed */
-async function runJourney(journey, fileName, windows, latest) {
+async function runJourney(journey, fileName, windows) {
   let timer;
   const timeout = new Promise((_, reject) => {
     const message = `${journey.name} did not end within ${journeyLimitMs / 1000} s`;
     timer = setTimeout(() => reject(new Error(message)), journeyLimitMs);
   });
   try {
-    await Promise.race([journey.default(windows.open, { latest }), timeout]);
+    await Promise.race([journey.default(windows.open), timeout]);
     await windows.close();
     return undefined;
   } catch (error) {
@@ -90,6 +89,6 @@ async function runJourney(journey, fileName, windows, latest) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const { values } = parseArgs({ options: { latest: { type: 'boolean' }, only: { type: 'string' } } });
+  const { values } = parseArgs({ options: { only: { type: 'string' } } });
   reportAlone(await runJourneys(values));
 }

@@ -6,7 +6,6 @@ import { openWindow } from './workbench.mjs';
  * and a browser, which are slow to start. Each is loaded afresh, so no journey depends on earlier ones.
  */
 export class Windows {
-  #latest;
   /** @type {import('./editorHost.mjs').EditorHost | undefined} */
   #host;
   /** The extension that is installed in the host. Undefined if the host runs this project's working copy. */
@@ -15,17 +14,12 @@ export class Windows {
   /** @type {import('./workbench.mjs').Workbench | undefined} */
   current;
 
-  /** @param {boolean} latest whether to use the newest VS Code instead of the oldest supported one */
-  constructor(latest) {
-    this.#latest = latest;
-  }
-
   /** Replaces the current window with a new one. Takes the options of `openWindow`, `extension` and `env`. */
   open = async ({ extension, env, ...options } = {}) => {
     await (extension === this.#extension && env === this.#env ? this.close() : this.stop());
     this.#extension = extension;
     this.#env = env;
-    this.#host ??= await startEditorHost({ latest: this.#latest, extension, env });
+    this.#host ??= await startEditorHost({ extension, env });
     this.current = await openWindow(this.#host, options);
     return this.current;
   };

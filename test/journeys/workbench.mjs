@@ -12,8 +12,8 @@ import { workbenchParts } from './workbenchParts.mjs';
 /** @typedef {Awaited<ReturnType<typeof openWindow>>} Workbench */
 
 /** Opens a window with its own server and browser. Takes the options of `startEditorHost` and `openWindow`. */
-export async function openWorkbench({ latest, extension, ...options } = {}) {
-  const host = await startEditorHost({ latest, extension });
+export async function openWorkbench({ extension, ...options } = {}) {
+  const host = await startEditorHost({ extension });
   try {
     return { ...(await openWindow(host, options)), close: host.stop };
   } catch (error) {
@@ -37,7 +37,7 @@ export async function openWindow(
   host,
   { folder, hasWorkspace = true, openFile, line, settings, language } = {},
 ) {
-  const { server, runFolder, latest } = host;
+  const { server, runFolder } = host;
   const workspaceFolder = folder
     ? path.resolve(folder)
     : copySamples(fs.mkdtempSync(path.join(runFolder, 'w')));
@@ -69,7 +69,6 @@ export async function openWindow(
       page,
       folder: workspaceFolder,
       /** Whether this is the newest VS Code. */
-      isLatest: latest,
 
       /**
        * @param {string} file absolute, or relative to the folder
@@ -94,7 +93,7 @@ export async function openWindow(
       press: (key) => page.keyboard.press(key),
 
       /** @param {string} name of the image that `--screenshots` saves */
-      screenshot: (name) => screenshotOnRequest(page, latest ? `${name}-latest` : name),
+      screenshot: (name) => screenshotOnRequest(page, name),
     };
   } catch (error) {
     await saveScreenshot(page, 'workbench-did-not-open').catch(() => {});

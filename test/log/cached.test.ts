@@ -24,7 +24,7 @@ it('cachedByArguments reuses a result only for equal arguments', () => {
 it('cachedByArguments keeps only the last results', () => {
   let calls = 0;
   const count = cachedByArguments((of: number) => ({ of, at: ++calls }));
-  for (const of of [1, 2, 3, 4, 5]) count(of);
+  for (const key of [1, 2, 3, 4, 5]) count(key);
   assert.equal(count(5).at, 5);
   assert.equal(count(2).at, 2);
   assert.equal(count(1).at, 6);

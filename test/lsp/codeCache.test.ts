@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
-import * as nodeModule from 'node:module';
 import { it } from 'node:test';
 import {
   createProtocolConnection,
@@ -15,7 +14,7 @@ import { initialize } from '../support/lspClient.ts';
 
 /** Runs the server from `initialize` to `exit`. */
 async function serveOnce(codeCache: string): Promise<void> {
-  const server = spawn(process.execPath, [bundle('server.js'), '--stdio', `--code-cache=${codeCache}`]);
+  const server = spawn(process.execPath, [bundle('server.js'), '--stdio', `--code-cache=${codeCache}`], { env: { ...process.env, NODE_COMPILE_CACHE: undefined } });
   const connection = createProtocolConnection(
     new StreamMessageReader(server.stdout),
     new StreamMessageWriter(server.stdin),
@@ -28,9 +27,9 @@ async function serveOnce(codeCache: string): Promise<void> {
   client.dispose();
 }
 
-it("the bundled server stores Node's compile cache in the given folder, if Node supports that", async () => {
+it("the bundled server stores Node's compile cache in the given folder", async () => {
   const folder = new LogFolder();
   await serveOnce(folder.path);
-  assert.equal(readdirSync(folder.path).length > 0, 'enableCompileCache' in nodeModule);
+  assert.notDeepEqual(readdirSync(folder.path), []);
   await serveOnce(folder.path);
 });

@@ -5,7 +5,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { CancellationTokenSource, LSPErrorCodes, type ResponseError } from 'vscode-languageserver/node';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { requests } from '../../server/src/protocol/methods.ts';
+import { requests } from '../../server/src/protocol/requests.ts';
 import { incident } from '../support/ensemble.ts';
 import { gcLog } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';

@@ -1,4 +1,3 @@
-import { listsBy } from '../../server/src/log/listsBy.ts';
 import { oneOf, randomInt } from '../log/random.ts';
 import { linesIn } from './collected.ts';
 
@@ -44,7 +43,7 @@ export const templateOf = ({ text }: CutRecord): string => text.replaceAll(/0x[\
 
 /** Picks a record so that a rare message is as likely as a flood. */
 const pickByTemplate = (random: () => number, records: readonly CutRecord[]): CutRecord =>
-  oneOf(random, oneOf(random, [...listsBy(records, templateOf).values()]));
+  oneOf(random, oneOf(random, [...Map.groupBy(records, templateOf).values()]));
 
 /** Cuts a warning and its neighbours from the logs: adjacent records, or other warnings, of one to three servers. */
 export function cutFrom(logs: readonly CutRecord[][], random: () => number): Cut | undefined {
@@ -70,7 +69,7 @@ const FORMS = {
   'in time order': (records) => joined(records.toSorted((a, b) => a.time - b.time)),
   'without dates': (records) => records.map(({ text }) => text.replace(DATE, '')).join(''),
   'in notes': (records) =>
-    [...listsBy(records, ({ server }) => server).values()]
+    [...Map.groupBy(records, ({ server }) => server).values()]
       .map((own) => `One of the servers logged this:\n\n\`\`\`\n${joined(own)}\`\`\`\n`)
       .join('\n'),
 } satisfies Record<string, (records: readonly CutRecord[]) => string>;

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { storedTemplateTest } from '../../server/src/features/allLogs/storedFilters.ts';
-import { listsBy } from '../../server/src/log/listsBy.ts';
 import { openPaths } from '../../server/src/terminal/openPaths.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { listCases, withRecording } from '../support/recordings.ts';
@@ -12,12 +11,12 @@ const stored = storedTemplates().flatMap(([release, templates]) =>
 );
 
 describe('every template that a release stored still matches its line', () => {
-  for (const [name, entries] of listsBy(stored, ({ recording }) => recording))
+  for (const [name, entries] of Map.groupBy(stored, ({ recording }) => recording))
     it(name, () =>
       withRecording(
         listCases([name]).find((found) => found.name === name) ?? assert.fail(),
         async (folder) => {
-          const byPlace = listsBy(entries, ({ place }) => place);
+          const byPlace = Map.groupBy(entries, ({ place }) => place);
           const files = new Set(entries.map(({ place }) => place.replace(/:\d+$/, '')));
           const unmatched = new Set(entries);
           const { snapshot } = await openPaths([folder], DEFAULT_SETTINGS);

@@ -8,21 +8,19 @@ import { saveTimes } from './times.mjs';
 /** Stages that do not need the bundles in `dist/`. */
 const WITHOUT_BUILD = ['types', 'lint', 'samples', 'cases'];
 const SOLO_STAGE = 'solo-journeys';
-/** Stages import TypeScript modules. The manifest cannot have `"type": "module"`, because VS Code loads CommonJS. */
-const NO_TYPELESS_WARNING = '--disable-warning=MODULE_TYPELESS_PACKAGE_JSON';
 
 /**
  * Builds if necessary, then runs the other test stages from one queue, one per core.
- * @param {{ stages: string[], files?: Record<string, string[]>, latest: boolean, shard?: object }} run
+ * @param {{ stages: string[], files?: Record<string, string[]>, shard?: object }} run
  * @returns {Promise<number>} the exit code
  */
-export async function runStages({ stages, files = {}, latest, shard }) {
+export async function runStages({ stages, files = {}, shard }) {
   const results = new Map();
   const output = new OrderedOutput();
   const run = async (name) => {
     const started = Date.now();
     const print = output.begin(name);
-    const result = await runStage(name, { files: files[name], latest, shard }, print);
+    const result = await runStage(name, { files: files[name], shard }, print);
     output.end(name);
     const seconds = (Date.now() - started) / 1000;
     results.set(name, { skipped: 0, failures: [], ...result, seconds });
@@ -53,7 +51,6 @@ function runStage(name, options, print) {
     const colours = process.stdout.isTTY ? { FORCE_COLOR: '1' } : {};
     const stage = fork(path.join(import.meta.dirname, 'stage.mjs'), {
       silent: true,
-      execArgv: [...process.execArgv, NO_TYPELESS_WARNING],
       env: { ...process.env, ...colours },
     });
     let result = { passed: 0, failed: 1, failures: [`The stage ${name} ended without a result.`] };

@@ -62,7 +62,7 @@ export const SLOW_TESTS = [
   'terminal/width.test.ts',
   'collect/knownLists.test.ts',
   'stored/stored.test.ts',
-  'features/assistants/descriptions.test.ts',
+  'features/assistants/knownParts.test.ts',
   'features/notes/editedEntries.test.ts',
   'features/allLogs/allLogs.test.ts',
   'features/allLogs/events.test.ts',

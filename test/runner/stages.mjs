@@ -6,7 +6,7 @@ import { MAIN_JOURNEYS, SOLO_JOURNEYS } from '../journeys/mainJourneys.mjs';
 import { filesOfShard, filesOfStage, root, unitTestFiles } from './testFiles.mjs';
 
 /** @typedef {import('./stageResult.mjs').StageResult} StageResult */
-/** @typedef {{ files?: string[], latest: boolean, shard?: { index: number, count: number } }} StageOptions */
+/** @typedef {{ files?: string[], shard?: { index: number, count: number } }} StageOptions */
 
 /** The stages of a test run, in the order in which they start: the longest first, so that no core idles. */
 export const stages = {
@@ -19,10 +19,10 @@ export const stages = {
   cases: () => {
     // A stage beside this one may be waiting for its editor.
     os.setPriority(os.constants.priority.PRIORITY_BELOW_NORMAL);
-    return command(...process.execArgv, 'scripts/cases/main.mts', '--reworded');
+    return command('scripts/cases/main.mts', '--reworded');
   },
   'slow-unit': () => unitTests(unitTestFiles().slow, { inBackground: true }),
-  'more-vscode': ({ latest }) => vsCodeSuite({ latest, grep: '^(?!.*@main)' }),
+  'more-vscode': () => vsCodeSuite({ grep: '^(?!.*@main)' }),
   journeys: (options) => journeys(options.files ?? MAIN_JOURNEYS, options),
   corpus: async ({ files }) => {
     if (!process.env.LOG_LENS_RECORDINGS)
@@ -33,7 +33,8 @@ export const stages = {
       };
     return unitTests(files ?? filesOfStage('corpus'), { listsTests: files !== undefined });
   },
-  vscode: ({ files, latest }) => vsCodeSuite({ files, latest, grep: files ? undefined : '@main' }),
+  vscode: ({ files }) => vsCodeSuite({ files, grep: files ? undefined : '@main' }),
+  'oldest-vscode': () => vsCodeSuite({ release: 'oldest', grep: '@main' }),
   unit: ({ files }) => unitTests(files ?? unitTestFiles().quick, { listsTests: files !== undefined }),
   lint: async () => {
     const results = [
@@ -70,9 +71,9 @@ async function vsCodeSuite(options) {
   return runVsCodeSuite(options);
 }
 
-async function journeys(files, { latest, shard }) {
+async function journeys(files, { shard }) {
   const { runJourneys } = await import('../journeys/run.mjs');
-  return runJourneys({ files: filesOfShard(files, shard), latest });
+  return runJourneys({ files: filesOfShard(files, shard) });
 }
 
 /** Returns the script of an installed tool. `npx` is a batch file on Windows, which only a shell can start. */

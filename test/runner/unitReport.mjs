@@ -1,5 +1,4 @@
 import { inspect } from 'node:util';
-import { withSourcePositions } from './sourceStack.mjs';
 
 /**
  * Prints the results of unit tests as they arrive, and counts them.
@@ -11,7 +10,7 @@ import { withSourcePositions } from './sourceStack.mjs';
 export async function report(events, processes, listsTests) {
   const result = { passed: 0, failed: 0, skipped: 0, failures: [], secondsByFile: {} };
   const fail = (name, reason) => {
-    const failure = `${name}\n${withSourcePositions(reason)}`;
+    const failure = `${name}\n${reason}`;
     console.log(`✖ ${failure}`);
     result.failures.push(failure);
     result.failed++;

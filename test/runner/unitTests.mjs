@@ -2,8 +2,6 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { run } from 'node:test';
-import { pathToFileURL } from 'node:url';
-import { bundleTests } from './bundleTests.mjs';
 import { root } from './testFiles.mjs';
 import { groupByProcess, TEST_ENVIRONMENT, V8_FLAGS } from './testProcesses.mjs';
 import { report } from './unitReport.mjs';
@@ -14,19 +12,21 @@ const BACKGROUND_PRIORITY = 5;
 const PROCESS_LIMIT_MS = 30 * 60_000;
 
 /**
- * Bundles and runs tests that need no editor.
+ * Runs tests that need no editor.
  * @param {string[]} files paths from the project root
  * @param {object} [options]
- * @param {boolean} [options.listsTests] print every test, and name the one that causes an uncaught error
+ * @param {boolean} [options.listsTests] print every test
  * @param {boolean} [options.inBackground] run at a low priority, while the editor tests wait for their editor
  * @returns {Promise<import('./stageResult.mjs').StageResult>}
  */
 export async function runUnitTests(files, { listsTests = false, inBackground = false } = {}) {
   const folder = path.join(root, 'dist-test', `unit-${process.pid}`);
   process.once('exit', () => fs.rmSync(folder, { recursive: true, force: true }));
-  const processes = writeEntryPoints(await bundleTests(files, folder), folder, listsTests);
+  const processes = writeEntryPoints(files, folder);
   if (inBackground) os.setPriority(BACKGROUND_PRIORITY);
   Object.assign(process.env, TEST_ENVIRONMENT);
+  // Without it, each process would strip the types of the whole engine again.
+  process.env.NODE_COMPILE_CACHE = path.join(root, 'node_modules/.cache/compiled');
   process.execArgv.push(...V8_FLAGS);
   keepCertificatesForNpm();
   const concurrency = os.availableParallelism();
@@ -35,20 +35,18 @@ export async function runUnitTests(files, { listsTests = false, inBackground = f
 }
 
 /**
- * Writes one script per process, which runs the bundles of its test files.
- * @param {Map<string, string>} sources maps each bundle to its test file
+ * Writes one script per process, which runs its test files.
  * @returns {Map<string, string[]>} the test files of each script
  */
-function writeEntryPoints(sources, folder, tracksErrors) {
-  const urls = new Map([...sources].map(([bundle, source]) => [source, pathToFileURL(bundle).href]));
+function writeEntryPoints(files, folder) {
+  fs.mkdirSync(folder, { recursive: true });
   const loader = JSON.stringify(new URL('loadInOrder.mjs', import.meta.url));
   return new Map(
-    groupByProcess([...urls.keys()]).map((group, index) => {
+    groupByProcess(files).map((group, index) => {
       const script = path.join(folder, `process-${index}.mjs`);
-      const files = JSON.stringify(group.map((source) => ({ source, bundleUrl: urls.get(source) })));
       fs.writeFileSync(
         script,
-        `import { loadInOrder } from ${loader};\nawait loadInOrder(${files}, ${tracksErrors});\n`,
+        `import { loadInOrder } from ${loader};\nawait loadInOrder(${JSON.stringify(group)});\n`,
       );
       return [script, group];
     }),

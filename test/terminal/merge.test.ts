@@ -170,7 +170,7 @@ describe('log-lens merge', { concurrency: 2 }, () => {
 
   const usageErrors: [string[], RegExp][] = [
     [['merge'], /specify log files/],
-    [['merge', folder.path, '--from', 'yesterday'], /--from yesterday: expected a time such as/],
+    [['merge', folder.path, '--from', 'tomorrow'], /--from tomorrow: expected a time such as/],
     [['merge', folder.path, '--to', '2023-10-24T25:00:00'], /--to .*: expected a time such as/],
     [
       ['merge', folder.path, '--from', '2023-10-24T10:00:00Z', '--to', '2023-10-24T09:00:00Z'],

@@ -4,12 +4,11 @@ import { gzipSync } from 'node:zlib';
 import {
   type BundleBytes,
   type BundleEntry,
-  bundleRequests,
   type BundleStat,
   type OpenedBundle,
 } from '../../server/src/protocol/bundle.ts';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
-import { commands } from '../../server/src/protocol/index.ts';
+import { bundleRequests, commands } from '../../server/src/protocol/index.ts';
 import { ArchiveFolder, tarGz, zookeeperLines } from '../support/archiveFolder.ts';
 import { type Client, connectClient } from '../support/lspClient.ts';
 import { tarball } from '../support/tarball.ts';

@@ -25,7 +25,9 @@ describe("the editor's settings", () => {
       codeLens: { enabled: true },
       timeline: { fields: ['Rtt', 7] },
     };
-    assert.deepEqual(parseSettings(section), {
+    const { invalid = [], ...valid } = parseSettings(section);
+    assert.deepEqual(invalid.map(({ pattern }) => pattern), ['empty', 'wrong']);
+    assert.deepEqual(valid, {
       scope: 'open',
       servers: [
         { pattern: 'gc.log', value: '8' },
@@ -58,7 +60,9 @@ describe("the editor's settings", () => {
       clockOffsets: { a: 'late', b: '', c: {}, d: '1s' },
       codeLens: { enabled: 'yes' },
     };
-    assert.deepEqual(parseSettings(section), {
+    const { invalid = [], ...valid } = parseSettings(section);
+    assert.equal(invalid.length, 6);
+    assert.deepEqual(valid, {
       ...DEFAULT_SETTINGS,
       zones: [{ pattern: 'd', value: 'Europe/Berlin' }],
       offsets: [{ pattern: 'd', value: 1000 }],

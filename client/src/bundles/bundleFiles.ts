@@ -8,6 +8,7 @@ import {
   type BundleReadParams,
   bundleRequests,
   type BundleStat,
+  type Request,
   type SystemProblem,
 } from '#protocol';
 import type { ServerProcess } from '../connection/languageClient.ts';
@@ -19,10 +20,14 @@ const MAX_BYTES = 256 << 20;
 
 /** Serves the contents of archives as read-only files. The language server extracts them. */
 export function serveBundles(server: ServerProcess): vscode.Disposable {
-  async function request<Answer>(method: string, params: BundleParams, uri: vscode.Uri): Promise<Answer> {
+  async function request<Params, Answer>(
+    method: Request<Params, Answer>,
+    params: NoInfer<Params>,
+    uri: vscode.Uri,
+  ): Promise<Answer> {
     try {
       const client = await server.client();
-      return await client.sendRequest<Answer>(method, params);
+      return await client.request(method, params);
     } catch (error) {
       const { data } = error as { readonly data?: Partial<SystemProblem> };
       if (data?.code === 'ENOENT') throw vscode.FileSystemError.FileNotFound(uri);
@@ -38,7 +43,7 @@ export function serveBundles(server: ServerProcess): vscode.Disposable {
       return { type, ctime: 0, mtime: changedMs, size: bytes, permissions: vscode.FilePermission.Readonly };
     },
     readDirectory: async (uri) => {
-      const entries = await request<BundleEntry[]>(bundleRequests.list, { uri: uri.toString() }, uri);
+      const entries = await request(bundleRequests.list, { uri: uri.toString() }, uri);
       return entries.map(({ name, kind }): [string, vscode.FileType] => [
         name,
         kind === 'folder' ? vscode.FileType.Directory : vscode.FileType.File,
@@ -48,7 +53,7 @@ export function serveBundles(server: ServerProcess): vscode.Disposable {
       const parts: Buffer[] = [];
       for (let offset = 0; ;) {
         const params: BundleReadParams = { uri: uri.toString(), from: offset, bytes: CHUNK_BYTES };
-        const { base64 } = await request<BundleBytes>(bundleRequests.read, params, uri);
+        const { base64 } = await request(bundleRequests.read, params, uri);
         const bytes = Buffer.from(base64, 'base64');
         parts.push(bytes);
         offset += bytes.length;

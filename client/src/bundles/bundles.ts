@@ -96,8 +96,8 @@ export class BundleView implements vscode.Disposable {
     let problem: string;
     try {
       const opened = await this.#server.askUnnoticed(async (client) => {
-        const bundle = await client.sendRequest<OpenedBundle>(bundleRequests.open, params, token);
-        if (bundle.logs === 0 && !this.isOpen(file)) await client.sendRequest(bundleRequests.close, params);
+        const bundle = await client.request(bundleRequests.open, params, token);
+        if (bundle.logs === 0 && !this.isOpen(file)) await client.request(bundleRequests.close, params);
         return bundle;
       });
       if (opened.logs > 0) {
@@ -116,7 +116,7 @@ export class BundleView implements vscode.Disposable {
   async hasEntry(uri: vscode.Uri): Promise<boolean> {
     const params: BundleParams = { uri: uri.toString() };
     const client = await this.#server.client();
-    return client.sendRequest(bundleRequests.stat, params).then(
+    return client.request(bundleRequests.stat, params).then(
       () => true,
       () => false,
     );
@@ -132,7 +132,7 @@ export class BundleView implements vscode.Disposable {
     this.#roots = this.#roots.filter((other) => other.file !== file);
     await this.#save();
     const client = await this.#server.client();
-    await client.sendRequest(bundleRequests.close, { uri: file } satisfies BundleParams);
+    await client.request(bundleRequests.close, { uri: file } satisfies BundleParams);
   }
 
   dispose(): void {
@@ -155,7 +155,7 @@ export class BundleView implements vscode.Disposable {
       const opened = await withProgress(t('Looking for logs in {0}…', name), async (token) => {
         const client = await this.#server.client();
         const params: BundleParams = { uri: file };
-        return client.sendRequest<OpenedBundle>(bundleRequests.open, params, token);
+        return client.request(bundleRequests.open, params, token);
       });
       if (opened) await this.#setRoot(file, opened);
       return opened;
@@ -199,7 +199,7 @@ export class BundleView implements vscode.Disposable {
     try {
       const client = await this.#server.client();
       const params: BundleParams = { uri };
-      const entries = await client.sendRequest<BundleEntry[]>(bundleRequests.list, params);
+      const entries = await client.request(bundleRequests.list, params);
       return [
         ...notes.map((text): BundleItem => ({ kind: 'note', text: withoutName(text, name) })),
         ...entries.map((entry): BundleItem => ({ kind: 'entry', entry, isOnlyChild: entries.length === 1 })),

@@ -23,9 +23,8 @@ export function openClickedArchives(
   const open = async (uri: vscode.Uri): Promise<void> => {
     const params: BundleParams = { uri: uri.toString() };
     const isCollected =
-      GZIPPED_TAR.test(uri.path) &&
-      (await server.requestUnnoticed<boolean>(bundleRequests.isCollected, params));
-    let log = isCollected ? undefined : await server.requestIfRunning<string>(bundleRequests.readLog, params);
+      GZIPPED_TAR.test(uri.path) && (await server.requestUnnoticed(bundleRequests.isCollected, params));
+    let log = isCollected ? undefined : await server.requestIfRunning(bundleRequests.readLog, params);
     if (!(isCollected || log) || !shownTabOf(uri)) return;
     if (isArchive(uri.path)) {
       const opened = await bundles.open(uri);

@@ -34,7 +34,7 @@ export async function addToNotes(services: Services, argument: LineArgument): Pr
   if (!file || !action) return;
   unsaved = draft;
   const params: NoteEntryParams = { notesUri: file.toString(), ranges, comment: draft.comment };
-  const entries = await (await server.client()).sendRequest<string>(requests.noteEntry, params);
+  const entries = await (await server.client()).request(requests.noteEntry, params);
   await appendToNotes(services, file, entries);
   unsaved = undefined;
   await notes.useFile(file);

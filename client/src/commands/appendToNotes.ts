@@ -11,7 +11,7 @@ const BYTE_ORDER_MARKS = ['efbbbf', 'fffe', 'feff'];
 export const nameOf = (file: vscode.Uri): string => vscode.workspace.asRelativePath(file);
 
 export const requestFormat = async (server: Services['server'], file: vscode.Uri): Promise<NotesFormat> =>
-  (await server.client()).sendRequest<NotesFormat>(requests.notesFormat, { notesUri: file.toString() });
+  (await server.client()).request(requests.notesFormat, { notesUri: file.toString() });
 
 /**
  * Appends through the editor if the notes are open, so that it can be undone. They are saved unless they had
@@ -41,7 +41,7 @@ export async function appendToNotes({ server }: Services, file: vscode.Uri, text
     notesUri,
     base64: Buffer.from(withoutByteOrderMark(bytes)).toString('base64'),
   };
-  await client.sendRequest(requests.appendToNotes, addition).catch(() => Promise.reject(cannotWrite(file)));
+  await client.request(requests.appendToNotes, addition).catch(() => Promise.reject(cannotWrite(file)));
 }
 
 const cannotWrite = (file: vscode.Uri): Error =>

@@ -25,7 +25,7 @@ export async function askAssistant(services: Services, argument: AskArgument): P
   }
   const prompt = await withProgress(t('Preparing the prompt…'), async (token) => {
     await sendOpenTabs(server);
-    return (await server.client()).sendRequest<string>(requests.prompt, about, token);
+    return (await server.client()).request(requests.prompt, about, token);
   });
   if (prompt !== undefined) await prompts.show(withoutToolReferences(prompt));
 }

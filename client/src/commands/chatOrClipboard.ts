@@ -8,7 +8,7 @@ export interface ChatHost {
   /** Whether the active editor has the prompt. The chat attaches that editor's file, and a log is not masked. */
   isPromptActive(): boolean;
   runCommand(command: string, argument: object): PromiseLike<unknown>;
-  /** Returns the text of each chat input that extensions can see. VS Code 1.100 shows them none. */
+  /** Returns the text of each chat input that extensions can see. */
   chatInputs(): string[];
   copy(text: string): PromiseLike<void>;
 }

@@ -13,7 +13,7 @@ export async function chooseDay(
 ): Promise<string | undefined> {
   const days = await withProgress(t('Reading logs…'), async (token) => {
     await sendOpenTabs(server);
-    return (await server.client()).sendRequest<TimeOnDay[]>(requests.days, params, token);
+    return (await server.client()).request(requests.days, params, token);
   });
   if (!days) return undefined;
   if (days.length === 1) return params.time;

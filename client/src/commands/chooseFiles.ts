@@ -41,7 +41,7 @@ export async function chooseFiles(
     return chooseFiles(services, title, { uris: [uri.toString()] });
   }
   const logs = await withProgress(t('Looking for logs…'), async (token) =>
-    (await services.server.client()).sendRequest<NamedLog[]>(requests.logs, {}, token),
+    (await services.server.client()).request(requests.logs, {}, token),
   );
   if (!logs) return undefined;
   const chosen = argument.uris.length > 0 ? argument.uris : await pickLogs(title, logs);

@@ -24,7 +24,7 @@ export async function chooseLog(
     const refusal = file && (await services.slices.requestLogInfo(file)).refusal;
     if (file && refusal === undefined) return { logs: [], refusal };
     const client = await services.server.client();
-    return { logs: await client.sendRequest<NamedLog[]>(requests.logs, {}, token), refusal };
+    return { logs: await client.request(requests.logs, {}, token), refusal };
   });
   if (!result) return undefined;
   if (file && result.refusal === undefined) return file;

@@ -36,7 +36,7 @@ async function askForTime(
   box.ignoreFocusOut = true;
   void sendOpenTabs(server)
     .then(() => server.client())
-    .then((client) => client.sendRequest<DefaultZone | null>(requests.zone, place))
+    .then((client) => client.request(requests.zone, place))
     .then(
       (zone) => (box.prompt = promptFor(zone, incidents.answer?.zoneOffsetMinutes)),
       () => undefined,

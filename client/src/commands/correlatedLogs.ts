@@ -41,7 +41,7 @@ export async function copyEvidence(services: Services): Promise<void> {
     return;
   }
   const client = await services.server.client();
-  const text: string = await client.sendRequest(requests.evidence, { correlation: current.answer });
+  const text = await client.request(requests.evidence, { correlation: current.answer });
   await vscode.env.clipboard.writeText(text);
   vscode.window.setStatusBarMessage(`$(check) ${t('Evidence copied as Markdown')}`, 4_000);
 }

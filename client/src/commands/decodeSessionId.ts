@@ -1,9 +1,8 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import type { EditorPage } from '#protocol';
+import { type EditorPage, sessionIdAt, sessionIdIn } from '#protocol';
 import type { Services } from '../services.ts';
 import { goesOnWithoutSlice } from './largeLog.ts';
-import { sessionIdAt, sessionIdIn } from './sessionIdInText.ts';
 
 /** The number of selected characters that are searched for an id. */
 const MAX_SELECTION_CHARACTERS = 100_000;

@@ -45,6 +45,6 @@ export async function copyIncident({ server }: Services, row: FindingRow | undef
   if (!about) return;
   const params: ReportParams = { about, format: 'ticket' };
   const client = await server.client();
-  await vscode.env.clipboard.writeText(await client.sendRequest<string>(requests.report, params));
+  await vscode.env.clipboard.writeText(await client.request(requests.report, params));
   vscode.window.setStatusBarMessage(`$(check) ${t('Incident copied')}`, 4_000);
 }

@@ -25,7 +25,7 @@ export async function requestLogLine(services: Services, argument: LineArgument)
   if (!location) throw new Error(t('Put the cursor on a line of a log first.'));
   const answer = await withProgress(t('Reading logs…'), async (token) => {
     await sendOpenTabs(services.server);
-    return (await services.server.client()).sendRequest<LogLineAnswer>(requests.line, location, token);
+    return (await services.server.client()).request(requests.line, location, token);
   });
   if (!answer) throw new vscode.CancellationError();
   return answer;

@@ -11,7 +11,7 @@ import { openLine } from './hoverLinks.ts';
 export async function openNotedLine(services: Services, { uri, line, target }: NoteLink): Promise<void> {
   const params: NotesParams = { notesUri: uri };
   const answer = await withProgress(t('Looking for logs…'), async (token) =>
-    (await services.server.client()).sendRequest<NotesAnswer>(requests.notes, params, token),
+    (await services.server.client()).request(requests.notes, params, token),
   );
   if (!answer) return;
   const entry = answer.noted.find((noted) => noted.uri === uri && noted.line === line);

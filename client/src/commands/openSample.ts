@@ -63,7 +63,7 @@ export function watchSamples(services: Services): vscode.Disposable {
     closeIfMixed(services, listLogs).catch(() => undefined);
   };
   const listServerLogs = async (): Promise<string[]> => {
-    const owners = await services.server.requestIfRunning<OwnersAnswer>(requests.owners, {});
+    const owners = await services.server.requestIfRunning(requests.owners, {});
     return owners?.map(({ uri }) => uri) ?? [];
   };
   return vscode.Disposable.from(
@@ -95,8 +95,9 @@ function sampleOfWindow(services: Services): Sample | undefined {
 async function hasLogs({ server }: Services): Promise<boolean> {
   await sendOpenTabs(server);
   const client = await server.client();
-  const { formats, otherLogs }: InventoryAnswer = await client.sendRequest(requests.inventory, {});
-  return formats.length + otherLogs > 0;
+  const inventory = await client.request(requests.inventory, {});
+  // After an error, the sample must not be mixed with logs that may be there.
+  return !inventory || inventory.formats.length + inventory.otherLogs > 0;
 }
 
 async function openInWindow(services: Services, sample: Sample, wantsNewWindow: boolean): Promise<void> {

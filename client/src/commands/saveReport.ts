@@ -38,7 +38,7 @@ export async function saveReportAbout(
   };
   const text = await withProgress(t('Writing the report…'), async (token) => {
     const client = await server.client();
-    return client.sendRequest<string>(requests.report, params, token);
+    return client.request(requests.report, params, token);
   });
   if (text === undefined) return;
   const edit = new vscode.WorkspaceEdit();

@@ -25,7 +25,7 @@ export function registerAssistantTools(
           await sendOpenTabs(server);
           const client = await server.client();
           const params: AskParams = { tool: name.slice(PREFIX.length), input };
-          const { text } = await client.sendRequest<AskAnswer>(requests.ask, params, token);
+          const { text } = await client.request(requests.ask, params, token);
           return new vscode.LanguageModelToolResult([new vscode.LanguageModelTextPart(text)]);
         },
       }),

@@ -1,21 +1,20 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { ExecuteCommandRequest, ProgressType } from 'vscode-languageclient/node';
+import { ProgressType } from 'vscode-languageclient/node';
 import {
   type ClocksAnswer,
   commands,
   type CorrelateParams,
   type BeforeParams,
   type Correlation,
-  type FindParams,
   type IncidentsAnswer,
   type LogHits,
   type MembersParams,
   type MergedLog,
   type MergedParams,
-  type PageParams,
   type NodesAnswer,
   type NodesParams,
+  type Request,
   requests,
   type Unusual,
   type UpdateOptions,
@@ -55,11 +54,8 @@ export async function requestCorrelationSilently(
   const parts: LogHits[][] = [];
   const listener = client.onProgress(LOGS_PROGRESS, partialResultToken, (part) => void parts.push(part));
   try {
-    const request = {
-      command: commands.correlate,
-      arguments: [{ before: false, isUpdate: true, ...params, partialResultToken }],
-    };
-    const answer = (await client.sendRequest(ExecuteCommandRequest.type, request, token)) as Correlation;
+    const argument = { before: false, isUpdate: true, ...params, partialResultToken };
+    const answer = await client.execute(commands.correlate, argument, token);
     return { ...answer, logs: [...parts.flat(), ...answer.logs] };
   } finally {
     listener.dispose();
@@ -75,13 +71,7 @@ export async function requestClocks(
   server: ServerProcess,
   token: vscode.CancellationToken,
 ): Promise<ClocksAnswer> {
-  const client = await server.client();
-  const answer: unknown = await client.sendRequest(
-    ExecuteCommandRequest.type,
-    { command: commands.clocks, arguments: [{}] },
-    token,
-  );
-  return answer as ClocksAnswer;
+  return (await server.client()).execute(commands.clocks, {}, token);
 }
 
 /** Requests the list of ZooKeeper servers. Rejects with the language server's message. */
@@ -89,12 +79,7 @@ export async function requestNodes(
   server: ServerProcess,
   params: NodesParams & UpdateOptions,
 ): Promise<NodesAnswer> {
-  const client = await server.client();
-  const answer: unknown = await client.sendRequest(ExecuteCommandRequest.type, {
-    command: commands.nodes,
-    arguments: [params],
-  });
-  return answer as NodesAnswer;
+  return (await server.client()).execute(commands.nodes, params);
 }
 
 /** Requests the incidents. Rejects with the server's message. */
@@ -102,9 +87,7 @@ export async function requestIncidents(
   server: ServerProcess,
   options: UpdateOptions,
 ): Promise<IncidentsAnswer> {
-  const client = await server.client();
-  const request = { command: commands.incidents, arguments: [options] };
-  return (await client.sendRequest(ExecuteCommandRequest.type, request)) as IncidentsAnswer;
+  return (await server.client()).execute(commands.incidents, options);
 }
 
 /** Returns the correlation with the server of each log added, or null until the servers are identified. */
@@ -114,7 +97,7 @@ export async function requestMembers(
 ): Promise<Correlation | null> {
   const client = await server.client();
   const params: MembersParams = { correlation, before: 'ifQuick' };
-  return client.sendRequest<Correlation | null>(requests.members, params);
+  return client.request(requests.members, params);
 }
 
 /** Requests what was unusual before a correlation's line. Rejects with the server's message, or when cancelled. */
@@ -124,7 +107,7 @@ export async function requestRowsBefore(
   token: vscode.CancellationToken,
 ): Promise<Unusual> {
   const params: BeforeParams = { pivot, incident, keyLines };
-  return (await server.client()).sendRequest<Unusual>(requests.before, params, token);
+  return (await server.client()).request(requests.before, params, token);
 }
 
 /** Requests the rows of All Logs, with progress. Undefined if cancelled. Rejects with the server's message. */
@@ -135,10 +118,10 @@ export const requestMerged = (
 ): Promise<MergedLog | undefined> => requestWithProgress(server, requests.merged, params, cancel);
 
 /** Sends a request that may read all logs, and shows how far it is. Undefined if the user or `cancel` cancels it. */
-export function requestWithProgress<Answer>(
+export function requestWithProgress<Params extends { progressToken?: string }, Answer>(
   server: ServerProcess,
-  method: string,
-  params: MergedParams | PageParams | FindParams,
+  method: Request<Params, Answer>,
+  params: NoInfer<Params>,
   cancel: vscode.CancellationTokenSource,
   title = t('Reading logs…'),
 ): Promise<Answer | undefined> {
@@ -149,7 +132,7 @@ export function requestWithProgress<Answer>(
     const progressToken = `share ${++requestCount}`;
     const listener = client.onProgress(SHARE_PROGRESS, progressToken, report);
     try {
-      const answer = await client.sendRequest<Answer>(method, { ...params, progressToken }, cancel.token);
+      const answer = await client.request(method, { ...params, progressToken }, cancel.token);
       return cancel.token.isCancellationRequested ? undefined : answer;
     } catch (error) {
       if (cancel.token.isCancellationRequested) return undefined;

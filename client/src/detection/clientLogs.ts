@@ -22,7 +22,7 @@ export async function isOtherProgramLog(
   { uri, isUntitled }: vscode.TextDocument,
 ): Promise<boolean> {
   if (isUntitled) return false;
-  const info = await server.requestIfRunning<LogDisplayInfo>(requests.showing, { uri: uri.toString() });
+  const info = await server.requestIfRunning(requests.showing, { uri: uri.toString() });
   return info?.languageId === 'log';
 }
 
@@ -31,7 +31,7 @@ const hasZooKeeperLogs = (inventory: InventoryAnswer | undefined): boolean =>
 
 /** Whether the workspace has a server log. Never starts the server. */
 export const isBesideServerLogs = async (server: ServerProcess): Promise<boolean> =>
-  hasZooKeeperLogs(await server.requestIfRunning<InventoryAnswer>(requests.inventory, {}));
+  hasZooKeeperLogs(await server.requestIfRunning(requests.inventory, {}));
 
 /**
  * Enables hover and references in an application's log or pasted text that has ZooKeeper client lines. It

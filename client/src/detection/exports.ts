@@ -33,7 +33,7 @@ export function offerConvertedLogs(
 async function offer(server: ServerProcess, slices: Slices, document: vscode.TextDocument): Promise<void> {
   const params = recogniseParamsOf(document);
   const client = await server.client();
-  const answer = await client.sendRequest<RecogniseAnswer | null>(requests.recognise, params);
+  const answer = await client.request(requests.recognise, params);
   if (answer?.convertedUri === undefined) return;
   const message = escapeNotification(t('{0} is a log export.', params.name));
   if (await vscode.window.showInformationMessage(message, t('Open as Log')))

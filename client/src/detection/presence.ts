@@ -58,7 +58,7 @@ export class Presence implements vscode.Disposable {
   /** Works like {@link subjectOf} for some lines of a document. */
   async subjectOfPart({ uri, languageId }: vscode.TextDocument, text: string): Promise<Subject | undefined> {
     const params: SubjectParams = { uri: uri.toString(), languageId, text };
-    const subject = await this.#server.requestUnnoticed<Subject | null>(requests.subject, params);
+    const subject = await this.#server.requestUnnoticed(requests.subject, params);
     if (subject === 'zookeeper') this.show();
     return subject ?? undefined;
   }

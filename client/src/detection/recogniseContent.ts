@@ -91,10 +91,7 @@ async function recognise(
   const subject = presence.isShown ? undefined : await presence.subjectOf(document);
   if (!subject && !presence.isShown) return false;
   const client = await server.client();
-  const answer: RecogniseAnswer | null = await client.sendRequest(
-    requests.recognise,
-    recogniseParamsOf(document),
-  );
+  const answer = await client.request(requests.recognise, recogniseParamsOf(document));
   const languageId = answer?.languageId ?? ((await isOtherProgramLog(server, document)) ? 'log' : undefined);
   if (languageId === undefined) return false;
   knownLanguages.set(document, languageId);

@@ -66,7 +66,7 @@ export class Slices implements vscode.Disposable {
   async request(params: SliceParams): Promise<SliceAnswer | undefined> {
     const answer = await withProgress(t('Reading the log…'), async (token) => {
       const client = await this.#server.client();
-      return client.sendRequest<SliceAnswer>(requests.slice, { bytes: sliceBytes(), ...params }, token);
+      return client.request(requests.slice, { bytes: sliceBytes(), ...params }, token);
     });
     if (answer) this.#remember(answer);
     return answer;
@@ -83,7 +83,7 @@ export class Slices implements vscode.Disposable {
     if (text !== undefined) return text;
     const client = await this.#server.client();
     const params: SliceParams = { slice: this.#infos.get(key)?.grownUri ?? key };
-    const answer = await client.sendRequest<SliceAnswer>(requests.slice, params);
+    const answer = await client.request(requests.slice, params);
     if (params.slice === key) this.#remember(answer, key);
     this.#texts.delete(key);
     return answer.text;
@@ -94,7 +94,7 @@ export class Slices implements vscode.Disposable {
     const info = this.get(uri);
     if (!info) return undefined;
     const params: SliceParams = { slice: info.grownUri ?? info.uri, step: 'end', bytes: sliceBytes() };
-    const answer = await (await this.#server.client()).sendRequest<SliceAnswer>(requests.slice, params);
+    const answer = await (await this.#server.client()).request(requests.slice, params);
     if (answer.slice.fromByte !== info.slice.fromByte) {
       this.#remember(answer);
       return answer;
@@ -134,7 +134,7 @@ export class Slices implements vscode.Disposable {
       if (!info) continue;
       const client = await this.#server.client();
       const params: SliceStateParams = { slice: info.grownUri ?? info.uri, isEnd: info.isEnd };
-      const state = await client.sendRequest<SliceState>(requests.sliceState, params);
+      const state = await client.request(requests.sliceState, params);
       if (state.words === info.state?.words || info !== this.get(uri)) continue;
       this.#infos.set(uri.toString(), { ...info, state });
       this.#changed.fire();
@@ -145,7 +145,7 @@ export class Slices implements vscode.Disposable {
   async requestLogInfo(uri: vscode.Uri): Promise<LogDisplayInfo> {
     const client = await this.#server.client();
     const params: LogDisplayInfoParams = { uri: uri.toString() };
-    return client.sendRequest<LogDisplayInfo>(requests.showing, params);
+    return client.request(requests.showing, params);
   }
 
   /**
@@ -220,7 +220,7 @@ export class Slices implements vscode.Disposable {
     const params: LogDisplayInfoParams = { uri: uri.toString(), byte };
     const answer = await withProgress(t('Reading the log…'), async (token) => {
       const client = await this.#server.client();
-      return client.sendRequest<LogDisplayInfo>(requests.showing, params, token);
+      return client.request(requests.showing, params, token);
     });
     if (answer?.line === undefined) throw new vscode.CancellationError();
     return { uri, line: answer.line };

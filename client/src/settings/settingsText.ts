@@ -1,12 +1,5 @@
 // Changes the entries of a setting in the text of a settings file, and keeps its comments and its layout.
-import {
-  applyEdits,
-  createScanner,
-  type Edit,
-  type Node,
-  type ParseError,
-  parseTree,
-} from 'jsonc-parser/lib/esm/main.js';
+import { applyEdits, createScanner, type Edit, type Node, type ParseError, parseTree } from 'jsonc-parser';
 
 /** New values by key. A value of undefined removes its key. */
 export type EntryValues = Readonly<Record<string, unknown>>;

@@ -48,7 +48,7 @@ export function cursorStatus(
       ...(anchor.line === active.line ? {} : { anchorLine: anchor.line }),
     };
     const client = await server.client();
-    const answer = await client.sendRequest<CursorAnswer | null>(requests.cursor, params);
+    const answer = await client.request(requests.cursor, params);
     if (request !== latestRequest) return;
     const isUtc = WRITTEN_IN_UTC.has(editor.document.languageId);
     items.show(answer, editor.document.uri, isUtc ? incidents.answer?.zoneOffsetMinutes : undefined);

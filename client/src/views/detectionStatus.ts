@@ -86,15 +86,12 @@ async function detect(
   if (isHandledLog(document)) {
     const client = await server.client();
     const params: DetectionParams = { uri: document.uri.toString() };
-    const answer: DetectionAnswer | null = await client.sendRequest(requests.detection, params);
+    const answer = await client.request(requests.detection, params);
     return answer ?? undefined;
   }
   if (!mayBeSupportedLog(document)) return { reason: t('Its first lines do not look like a log'), clues: [] };
   const client = await server.client();
-  const answer: RecogniseAnswer | null = await client.sendRequest(
-    requests.recognise,
-    recogniseParamsOf(document),
-  );
+  const answer = await client.request(requests.recognise, recogniseParamsOf(document));
   return answer ? { ...answer, clues: [] } : undefined;
 }
 

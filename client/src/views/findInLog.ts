@@ -93,7 +93,7 @@ export class FindInLog implements vscode.Disposable {
     };
     const hasMoved = watchUser();
     const title = t('Searching the log');
-    const answer = await requestWithProgress<FindAnswer>(this.#server, requests.find, params, cancel, title);
+    const answer = await requestWithProgress(this.#server, requests.find, params, cancel, title);
     const hasBox = (): boolean => this.#box !== undefined;
     if (
       answer &&

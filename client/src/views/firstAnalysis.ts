@@ -32,7 +32,7 @@ export function startFirstAnalysis(
   const analyse = async (): Promise<void> => {
     showProgress();
     const client = await server.client();
-    const inventory: InventoryAnswer | null = await client.sendRequest(requests.inventory, {});
+    const inventory = await client.request(requests.inventory, {});
     if (!inventory || inventory.formats.length === 0) return;
     if (inventory.formats.some(({ id }) => !OF_ANY_PROGRAM.has(id))) presence.show();
     if (presence.isShown && !incidents.answer) await incidents.refresh();

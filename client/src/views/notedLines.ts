@@ -100,7 +100,7 @@ export class NotedLines implements vscode.Disposable {
   async refresh(): Promise<NotesAnswer> {
     const request = ++this.#latestRequest;
     const params: NotesParams = { notesUri: this.file?.toString() };
-    const answer = await this.#server.requestIfRunning<NotesAnswer>(requests.notes, params);
+    const answer = await this.#server.requestIfRunning(requests.notes, params);
     if (answer && request === this.#latestRequest && answer.noted.length + this.all.length > 0) {
       this.all = answer.noted;
       this.#mark();

@@ -26,11 +26,7 @@ export function markTrouble(server: ServerProcess): vscode.Disposable {
     await new Promise((resolve) => setTimeout(resolve, Math.max(DELAY_MS, restMs)));
     const { uri, version } = document;
     const startedAt = performance.now();
-    const lines = await server.requestIfRunning<TroubleLines>(
-      requests.trouble,
-      { uri: uri.toString() },
-      cancel.token,
-    );
+    const lines = await server.requestIfRunning(requests.trouble, { uri: uri.toString() }, cancel.token);
     const restsUntil = startedAt + (performance.now() - startedAt) * REST_FACTOR;
     running.delete(document);
     if (lines) readings.set(document, { version, restsUntil, lines });

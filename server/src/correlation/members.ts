@@ -2,7 +2,6 @@ import { t } from '#translate';
 import type { History } from '../facts/state/history/history.ts';
 import { cached } from '../log/cached.ts';
 import type { Instant } from '../log/instant.ts';
-import { merged } from '../log/merged.ts';
 import type { Correlation, PivotHit, PacketVerdict } from '../protocol/correlation.ts';
 import type { MemberAt } from '../protocol/member.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -28,7 +27,7 @@ export async function withMembers(
   completed.logs = await mapConcurrently(answer.logs, 1, (log) => {
     const hits = log.hits.map((hit) => ensemble.addresses.withNames(hit));
     const nearest = log.nearest && ensemble.addresses.withNames(log.nearest);
-    return merged(log, { hits, ...(nearest && { nearest }) });
+    return { ...log, hits, ...(nearest && { nearest }) };
   });
   if (answer.packets) completed.packets = withNamedSockets(answer.packets, ensemble);
   return withRoles(completed, ensemble);
@@ -95,14 +94,14 @@ async function withRoles(answer: Correlation, ensemble: Ensemble, history?: Hist
     log: Log,
   ): Log => {
     const client = clientOfLog(log.uri, ensemble.clients);
-    if (client) return merged(log, { client: client.id, writerName: client.name });
+    if (client) return { ...log, client: client.id, writerName: client.name };
     const member = log.uri === undefined ? undefined : ensemble.memberOf(log.uri);
     if (!member) return log;
     const described = describe(member);
     // With only a name, `member` would just repeat the log's `node` field.
     if (!log.member && isNameOnly(described)) return log;
     const name = log.member?.name ?? log.node ?? described.name;
-    return merged(log, { member: name === described.name ? described : { ...described, name } });
+    return { ...log, member: name === described.name ? described : { ...described, name } };
   };
   return {
     ...answer,

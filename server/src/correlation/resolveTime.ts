@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { localClock, type ZoneSource } from '../log/clock.ts';
 import { type Instant, type Interval, shift, type Span, stamp } from '../log/instant.ts';
-import { only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import { offsetMinutes } from '../log/zone.ts';
 import { invalidTimeText, parseEnteredSpan, parseEnteredTime } from '../protocol/enteredTime.ts';
 import type { MissingDay } from '../protocol/methods.ts';

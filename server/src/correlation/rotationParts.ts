@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import type { Instant } from '../log/instant.ts';
-import { merged } from '../log/merged.ts';
 import type { LogHits } from '../protocol/correlation.ts';
 import { formatSpan } from '../protocol/spans.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -40,8 +39,8 @@ export async function withRotationParts(
       newest: log.parts.at(-1)?.datedLog.log.uri ?? answer.uri,
     };
     const otherPartNote = skippedArchives.has(answer.uri) ? '' : describeOtherPart(position, pivot);
-    if (otherPartNote === '') return merged(answer, { set });
-    return merged(answer, { explanation: [answer.explanation, otherPartNote].join(t('; ')), set });
+    if (otherPartNote === '') return { ...answer, set };
+    return { ...answer, explanation: [answer.explanation, otherPartNote].join(t('; ')), set };
   });
 }
 

@@ -181,8 +181,11 @@ const byRelevance = (a: LooseRecord, b: LooseRecord): number =>
   Number(isAboutZooKeeper(b)) - Number(isAboutZooKeeper(a)) ||
   Number(b.level === 'ERROR') - Number(a.level === 'ERROR');
 
-/** Explains records that show no finding: what a known program did, and what each error means, if that is known. */
-export function explainLines(records: readonly LooseRecord[], document: string): string[] {
+/**
+ * Explains records that show no finding: what a known program did, and what each error means, if that is known.
+ * Unless the answer `isLocal`, an unknown line that is no log record is named by its number.
+ */
+export function explainLines(records: readonly LooseRecord[], document: string, isLocal: boolean): string[] {
   const program = programAmong(programsIn(document));
   const isRelevant = mentionsZooKeeper(document);
   const notes = new Map<string, string>();
@@ -202,9 +205,8 @@ export function explainLines(records: readonly LooseRecord[], document: string):
       const meaning = meaningOf(record, last);
       const reason = harmlessReason(record);
       const text = (reason ?? record.known) ? record.message : last;
-      // These notes are also in prompts and reports.
-      const quote =
-        (reason ?? meaning) || record.isQuotable ? quoteLog(text) : t('Line {0}', record.line + 1);
+      const isQuotable = isLocal || record.isQuotable || (reason ?? meaning) !== undefined;
+      const quote = isQuotable ? quoteLog(text) : t('Line {0}', record.line + 1);
       hasUnknown ||= !reason && !meaning;
       // Lines that differ only in their numbers share one note.
       notes.set(

@@ -1,7 +1,6 @@
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { asEvidence } from '../facts/evidence.ts';
 import type { Message, Messages } from '../facts/messages/messages.ts';
-import { listsBy } from '../log/listsBy.ts';
 import type { ProblemFinding } from './rule.ts';
 
 /** Messages, from any servers, that are reported together as one problem. */
@@ -62,7 +61,7 @@ export const valuesByFrequency = (
   messages: readonly Message[],
   valueOf: (message: Message) => string | undefined,
 ): string[] =>
-  [...listsBy(messages, valueOf)]
+  [...Map.groupBy(messages, valueOf)]
     .sort(([, a], [, b]) => b.length - a.length)
     .flatMap(([value]) => value ?? []);
 

@@ -12,7 +12,6 @@ import { outagesIn } from '../facts/state/history/history.ts';
 import { failuresIn, type ServerOutage } from '../facts/state/outages/outages.ts';
 import { countBursts } from '../log/bursts.ts';
 import { shift } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { certaintyIf } from './certainty.ts';
 import { serverSentence } from './errorRule.ts';
 import type { OutageFinding, Guess, ProblemFinding, Rule } from './rule.ts';
@@ -80,7 +79,7 @@ export function fromEndReports(
       const quiet = quietServersOf(cluster);
       const keyOf = ({ server, pod, container }: EndReport): unknown =>
         server && pod && quiet.includes(server) ? quiet : (server?.node ?? (pod ?? container)?.name);
-      for (const serverReports of listsBy(reports, keyOf).values()) {
+      for (const serverReports of Map.groupBy(reports, keyOf).values()) {
         const times = (await Promise.all(serverReports.map((report) => timeOfReport(report, cluster)))).sort(
           (a, b) => a - b,
         );

@@ -3,7 +3,6 @@ import { t } from '#translate';
 import { fileOf } from '../files/partAt.ts';
 import { cached } from '../log/cached.ts';
 import type { Span } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { Certainty } from '../protocol/incidents.ts';
 import { MINUTE_MS } from '../protocol/units.ts';
@@ -31,7 +30,8 @@ async function edgesOf(logs: readonly DatedLog[]): Promise<Span> {
 const edgesByFile = cached(async ({ logs, otherLogs = [] }: Cluster): Promise<Map<string, Span>> => {
   const cut = [...logs, ...otherLogs].filter(({ log, clock }) => log.compressed?.cut?.() && !clock.undated);
   const edges = new Map<string, Span>();
-  for (const [file, own] of listsBy(cut, ({ log }) => fileOf(log.uri))) edges.set(file, await edgesOf(own));
+  for (const [file, own] of Map.groupBy(cut, ({ log }) => fileOf(log.uri)))
+    edges.set(file, await edgesOf(own));
   return edges;
 });
 

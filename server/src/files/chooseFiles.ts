@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import { addTo, listsBy } from '../log/listsBy.ts';
+import { addTo } from '../log/lists.ts';
 import { BUNDLE_EXTENSION } from '../protocol/documentUris.ts';
 import type { UnreadFile } from '../protocol/unread.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -107,7 +107,7 @@ function noteOn(excess: readonly string[], unlikely: readonly string[]): Choice[
  */
 export function likeliest(paths: readonly string[], max: number): readonly string[] {
   if (paths.length <= max) return paths;
-  const ranked = [...listsBy(paths, patternOf).values()].flatMap((family) =>
+  const ranked = [...Map.groupBy(paths, patternOf).values()].flatMap((family) =>
     family.map((path) => ({
       path,
       rank: rankOf(path),

@@ -16,7 +16,7 @@ import {
 import { LF, SPACE } from '../log/ascii.ts';
 import { bisect } from '../log/bisect.ts';
 import type { Dialect, FileHead, LogPart } from '../log/format.ts';
-import { addTo } from '../log/listsBy.ts';
+import { addTo } from '../log/lists.ts';
 import { USUAL_DISORDER_MS } from '../log/tolerances.ts';
 import { type ByteSource, bytesAt, yieldingSource } from '../reading/source/byteSource.ts';
 import { eachLine } from '../reading/text/lines.ts';

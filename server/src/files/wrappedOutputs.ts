@@ -1,6 +1,5 @@
 import { outerWrapperOf, wrapperOf } from '../formats/detect.ts';
 import type { FileHead, LogPart } from '../log/format.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { isOutputOfZooKeeper, recogniseAttachment } from '../zookeeper/attachments.ts';
 import type { Attachment } from './attachment.ts';
 
@@ -17,7 +16,7 @@ export function wrappedOutputsIn(
   if (!outer || outer(head.lines[1] ?? '').stated?.isHostname) return [];
   const servers = parts.filter(({ recognition }) => recognition.dialect.catalogue);
   const wrapped = head.lines.filter((line) => outer(line).text !== line);
-  return [...listsBy(wrapped, (line) => outer(line).source)].flatMap(([source, lines]) => {
+  return [...Map.groupBy(wrapped, (line) => outer(line).source)].flatMap(([source, lines]) => {
     const [first = ''] = lines;
     if (servers.some(({ isOwn }) => isOwn(first))) return [];
     const unwrap = wrapperOf(lines, outer) ?? outer;

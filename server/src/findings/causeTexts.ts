@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { hasNoCause, isNetworkFault } from '../diagnosis/traits.ts';
-import { listsBy, only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import type { Certainty, Incident, Outage } from '../protocol/incidents.ts';
 import { countDropouts } from './harm.ts';
 
@@ -53,7 +53,7 @@ export function causeSentences(incidents: readonly Incident[]): (string | false)
   const guesses = faults.filter(({ certainty }) => certainty !== 'proven');
   const network = networkVerdict(guesses.filter(isNetworkFault)).label;
   const suspected = [...new Set(guesses.map((fault) => (isNetworkFault(fault) ? network : fault.label)))];
-  const tally = [...listsBy(proven, ({ label }) => label)].sort(([, a], [, b]) => b.length - a.length);
+  const tally = [...Map.groupBy(proven, ({ label }) => label)].sort(([, a], [, b]) => b.length - a.length);
   const single = only([...tally.map(([label]) => label), ...suspected]);
   if (single)
     return [

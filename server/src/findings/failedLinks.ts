@@ -9,7 +9,6 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import { leaderLinkOf } from '../facts/links/leaderLink.ts';
 import { serverName } from '../facts/names.ts';
 import { peerReportOf } from '../facts/state/outages/outages.ts';
-import { listsBy } from '../log/listsBy.ts';
 import type { Incident, ServerName, Step } from '../protocol/incidents.ts';
 import { capturingServers } from '../protocol/traffic.ts';
 import { countDropouts, isDropout } from './harm.ts';
@@ -90,7 +89,7 @@ function isSuspect(host: ServerName, incidents: readonly Incident[]): boolean {
 /** Finds the host that accounts for most failures, and for more than any other. */
 function seriesOfSharedHost(failures: readonly Incident[]): LinkSeries | undefined {
   const bySuspect = (incidents: readonly Incident[]): ServerName[][] =>
-    [...listsBy(incidents.flatMap(suspectsOf), ({ node }) => node).values()].sort(
+    [...Map.groupBy(incidents.flatMap(suspectsOf), ({ node }) => node).values()].sort(
       (a, b) => b.length - a.length,
     );
   const host = bySuspect(failures)[0]?.[0];

@@ -8,7 +8,6 @@ import {
   withHeadline,
   withRoleChanged,
 } from '../incidents/statements.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { isPlannedWork, isStopOrKill, isUnknownCause } from '../protocol/causeTraits.ts';
 import {
   type Harm,
@@ -80,7 +79,7 @@ export function rankFindings({ incidents, problems, recurrences }: Findings): Su
     ),
   );
   const byCause = (some: readonly Incident[]): SummaryCandidate[] =>
-    [...listsBy(some, (incident) => recurrenceOf.get(incident))]
+    [...Map.groupBy(some, (incident) => recurrenceOf.get(incident))]
       .flatMap(([recurrence, same]) => (recurrence ? [same] : groupRepeats(same)))
       .map((same) => incidentCandidate(indexesOf(same), incidents, recurrences));
   const series = findDropoutSeries(incidents.filter((incident) => !recurrenceOf.get(incident)?.host));

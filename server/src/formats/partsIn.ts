@@ -1,5 +1,5 @@
 import type { Dialect, FileHead, HeaderFinder, LogFormat, LogPart } from '../log/format.ts';
-import { listsBy, only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import { isHostProgram, readSyslogLine } from '../log/syslogHeader.ts';
 import type { LogCollector, Stated, UnwrappedLine } from '../log/wrapping.ts';
 import { combinedDialect } from './combinedDialect.ts';
@@ -131,7 +131,7 @@ export function asSharedFile(head: FileHead, whole: Recognised | undefined): Rec
 
 /** Returns one unwrapped line of each source. */
 const sourcesIn = (lines: readonly string[], collector: LogCollector): UnwrappedLine[] =>
-  [...listsBy(lines.map(collector), ({ source }) => source)].flatMap(([source, [first]]) =>
+  [...Map.groupBy(lines.map(collector), ({ source }) => source)].flatMap(([source, [first]]) =>
     first && (source !== '' || first.stated?.program) ? first : [],
   );
 
@@ -156,7 +156,7 @@ function withStated(part: LogPart, { lines }: FileHead, { collector }: Recognise
 
 /** Names the sources that are a program on a host. A host's only log, or its only server log, has its name. */
 function withPlaces(parts: readonly LogPart[]): LogPart[] {
-  const byHost = listsBy(parts, ({ name }) => splitSource(name).host);
+  const byHost = Map.groupBy(parts, ({ name }) => splitSource(name).host);
   return parts.map((part) => {
     const { host, program } = splitSource(part.name);
     if (program === '') return part;
@@ -192,7 +192,7 @@ function otherSources(
     among.map((candidate) => candidate.recognise({ name, lines: own, collector: unwrap })).find(isRecognised);
   const unclaimed = lines.filter(isInNone(parts));
   const isSyslog = unclaimed.some(readSyslogLine);
-  const all = [...listsBy(unclaimed, (line) => collector(line).source)].filter(
+  const all = [...Map.groupBy(unclaimed, (line) => collector(line).source)].filter(
     ([source, own]) => source !== '' && (!isSyslog || own.some(hasOwnHeader)),
   );
   const areTooMany = all.length > MAX_OTHER_SOURCES[isSyslog ? 'syslog' : 'other'];

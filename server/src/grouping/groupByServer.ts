@@ -1,4 +1,3 @@
-import { listsBy } from '../log/listsBy.ts';
 import { groupServerLogs, nameWithoutId } from './groupServerLogs.ts';
 import {
   addFile,
@@ -31,7 +30,7 @@ export interface GroupingResult {
 export function groupByServer(all: GroupingInput): GroupingResult {
   const uris = new Set<string | undefined>(all.map(({ uri }) => uri));
   // A log that overlaps another goes wherever that one goes.
-  const overlapping = listsBy(all, ({ original }) => (uris.has(original) ? original : undefined));
+  const overlapping = Map.groupBy(all, ({ original }) => (uris.has(original) ? original : undefined));
   const files = overlapping.get(undefined) ?? [];
   const reasons = new Map<string, Reason>();
   const addOverlapping = (group: Group, { uri }: CollectedFile): void => {
@@ -90,7 +89,7 @@ export function groupByServer(all: GroupingInput): GroupingResult {
   const logs = ofKind('log').sort(
     (a, b) => valuesOf(b.facts, 'host').length - valuesOf(a.facts, 'host').length,
   );
-  const logsByName = listsBy(logs, ({ name }) => name);
+  const logsByName = Map.groupBy(logs, ({ name }) => name);
   for (const file of [...ofKind('server-log'), ...logs, ...ofKind('other')]) {
     if (reasons.has(file.uri)) continue;
     const decision = ownerOf(file, servers);

@@ -1,4 +1,4 @@
-import { listsBy, only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import {
   type Activity,
   areConcurrent,
@@ -24,16 +24,18 @@ const MAX_COMPARED = 32;
 
 /** Groups the server logs of each folder by server. Most folders hold those of only one. */
 export function groupServerLogs(logs: readonly CollectedFile[]): Group[] {
-  return [...listsBy(logs, ({ name, folder, uri }) => name ?? folder ?? uri).values()].flatMap((inFolder) => {
-    const name = inFolder[0]?.name;
-    // `zookeeper.log.1` may continue `zookeeper (2).log` just as well as `zookeeper.log`.
-    const hasDownloads = inFolder.some(({ fileName }) => withoutCopyMark(fileName) !== fileName);
-    const series = [...listsBy(inFolder, ({ stem, uri }) => (hasDownloads ? uri : stem)).values()]
-      .flatMap((files) => (isOneLog(files) ? [files] : files.map((file) => [file])))
-      .map(groupOf);
-    const servers = joinWithinFolder(series, name === undefined);
-    return servers.length === 1 && name !== undefined ? { ...groupOf(inFolder), names: [name] } : servers;
-  });
+  return [...Map.groupBy(logs, ({ name, folder, uri }) => name ?? folder ?? uri).values()].flatMap(
+    (inFolder) => {
+      const name = inFolder[0]?.name;
+      // `zookeeper.log.1` may continue `zookeeper (2).log` just as well as `zookeeper.log`.
+      const hasDownloads = inFolder.some(({ fileName }) => withoutCopyMark(fileName) !== fileName);
+      const series = [...Map.groupBy(inFolder, ({ stem, uri }) => (hasDownloads ? uri : stem)).values()]
+        .flatMap((files) => (isOneLog(files) ? [files] : files.map((file) => [file])))
+        .map(groupOf);
+      const servers = joinWithinFolder(series, name === undefined);
+      return servers.length === 1 && name !== undefined ? { ...groupOf(inFolder), names: [name] } : servers;
+    },
+  );
 }
 
 function groupOf(logs: readonly CollectedFile[]): Group {
@@ -81,7 +83,7 @@ const labelOf = ({ logs }: Group): string => hostWords(logs[0]?.fileName ?? '').
 
 /** Joins the logs in a folder that have the same myid. One without a myid joins the only server that it fits. */
 function joinWithinFolder(series: readonly Group[], namesDiffer: boolean): Group[] {
-  const byId = listsBy(series, idOf);
+  const byId = Map.groupBy(series, idOf);
   const withoutId = byId.get(undefined) ?? [];
   byId.delete(undefined);
   const servers = [...byId.values()].flatMap((sameId) =>

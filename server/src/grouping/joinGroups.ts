@@ -1,4 +1,4 @@
-import { addTo } from '../log/listsBy.ts';
+import { addTo } from '../log/lists.ts';
 import { areDisjoint, ranConcurrently } from './activity.ts';
 import { activitiesOf, addGroup, type Group, idOf, ownHosts, valuesOf } from './groups.ts';
 import { CERTAIN_HOST, hostWords, seriesOf } from './hostWords.ts';

@@ -1,4 +1,3 @@
-import { listsBy } from '../log/listsBy.ts';
 import type { CollectedFile } from './groups.ts';
 import { hostWords, withoutCopyMark } from './hostWords.ts';
 import {
@@ -35,7 +34,7 @@ export function linkedLogs(
 ): CollectedFile[][] {
   const dated = logs.filter(({ activity, assignedTo }) => activity && assignedTo === undefined);
   const rotations = [
-    ...listsBy(dated, ({ stem, uri, hasAdoptedStem }) => (hasAdoptedStem ? uri : stem)).values(),
+    ...Map.groupBy(dated, ({ stem, uri, hasAdoptedStem }) => (hasAdoptedStem ? uri : stem)).values(),
   ];
   if (rotations.length < 2) return rotations;
   const peers = peerAddresses();

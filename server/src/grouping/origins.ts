@@ -1,4 +1,4 @@
-import { listsBy, only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import {
   countCommonFolders,
   type Folder,
@@ -104,14 +104,14 @@ function statedOrigin({ stated = {}, server, folders, stem, fileName }: PlacedLo
 
 /** Names each host's folder after its server, its lines or itself. Leaves out folders of several hosts. */
 function nameHostFolders(folders: ReadonlyMap<PlacedLog, Folder>): Map<string, string> {
-  const candidates = [...listsBy([...folders], ([, { path }]) => path)].flatMap(([path, entries]) => {
+  const candidates = [...Map.groupBy([...folders], ([, { path }]) => path)].flatMap(([path, entries]) => {
     const servers = [...new Set(entries.flatMap(([{ server }]) => server ?? []))];
     const stated = [...new Set(entries.flatMap(([{ statedHost }]) => statedHost ?? []))];
     const isShared = servers.length > 1 || stated.length > 1;
     return isShared ? [] : { path, name: entries[0]?.[1].name ?? '', server: servers[0], stated: stated[0] };
   });
   // Cloned machines may all log the same host name.
-  const byStated = listsBy(candidates, ({ stated }) => stated);
+  const byStated = Map.groupBy(candidates, ({ stated }) => stated);
   return new Map(
     candidates.map(({ path, name, server, stated }) => [
       path,
@@ -133,7 +133,7 @@ function hostsInNames(
 ): (log: PlacedLog) => string | undefined {
   const known = new Set([...hosts, ...logs.flatMap(({ server, statedHost }) => [server, statedHost])]);
   const seriesOf = (stem: string, word: string): string => stem.replace(word, word.replace(/\d{1,3}$/, '/'));
-  const series = listsBy(
+  const series = Map.groupBy(
     [...new Set(logs.map(({ stem }) => stem))].flatMap((stem) =>
       (stem.match(NUMBERED_WORD) ?? []).map((word) => seriesOf(stem, word)),
     ),

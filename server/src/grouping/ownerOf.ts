@@ -1,4 +1,4 @@
-import { only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import { type CollectedFile, type Group, type Reason, valuesOf } from './groups.ts';
 import { hostRootOfData } from './hostFolders.ts';
 import { type ServerLookup, shortHost } from './serverLookup.ts';

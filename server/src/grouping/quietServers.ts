@@ -1,5 +1,5 @@
 // A healthy server at level ERROR writes no record, so only the rest of the collection shows it.
-import { listsBy, only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import { numberingOf, ordinalOf, podInFileName } from '../zookeeper/kubernetes/podNames.ts';
 import { type CollectedServer, type Group, idOf, newGroup } from './groups.ts';
 import { ServerLookup, shortHost } from './serverLookup.ts';
@@ -21,7 +21,7 @@ export function addQuietServers(
     lookup.find('name', host) ??
     lookup.find('host', shortHost(host)) ??
     only(groups.filter(({ logs }) => logs.some(({ fileName }) => podInFileName(fileName) === host)));
-  const sets = [...listsBy(all, ({ set }) => set).values()].map(onePerHost);
+  const sets = [...Map.groupBy(all, ({ set }) => set).values()].map(onePerHost);
   const own = only(
     sets.filter((set) => groups.every((group) => set.some((server) => groupOf(server) === group))),
   );
@@ -47,7 +47,7 @@ export function addQuietServers(
 
 /** Of several mentions of a host, keeps one that has its myid. */
 const onePerHost = (servers: readonly CollectedServer[]): CollectedServer[] =>
-  [...listsBy(servers, ({ host }) => host).values()].flatMap(
+  [...Map.groupBy(servers, ({ host }) => host).values()].flatMap(
     (same) => same.find(({ myid }) => myid !== undefined) ?? same.slice(0, 1),
   );
 

@@ -1,4 +1,4 @@
-import { addTo, only } from '../log/listsBy.ts';
+import { addTo, only } from '../log/lists.ts';
 import { type CollectedFile, type Group, idOf, ownHosts, statedHostsOf, valuesOf } from './groups.ts';
 import { hasNumber, hostWords, seriesOf, withoutDomain } from './hostWords.ts';
 

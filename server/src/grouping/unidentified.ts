@@ -1,4 +1,4 @@
-import { listsBy, only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import {
   numberingOf,
   ordinalOf,
@@ -20,11 +20,11 @@ export function settleUnidentified(
   configured: ReadonlyMap<number, ReadonlySet<string>>,
   reasons: Map<string, Reason>,
 ): Group[] {
-  const byId = listsBy(groups, idOf);
+  const byId = Map.groupBy(groups, idOf);
   const withoutId = byId.get(undefined) ?? [];
   if (withoutId.length === 0) return [...groups];
   const shortName = (host: string): string => withoutDomain(host).toLowerCase();
-  const idsByHost = listsBy(
+  const idsByHost = Map.groupBy(
     [...configured].flatMap(([id, hosts]) =>
       [...new Set([...hosts].map(shortName))].map((host) => ({ id, host })),
     ),
@@ -32,7 +32,7 @@ export function settleUnidentified(
   );
   const identified = groups.filter((group) => idOf(group) !== undefined);
   const configOf = ({ ownFacts }: Group): string | undefined => valuesOf(ownFacts, 'config')[0];
-  const byConfig = listsBy(identified, configOf);
+  const byConfig = Map.groupBy(identified, configOf);
   byConfig.delete(undefined);
   const areAllKnown = configured.size > 2 && [...configured.keys()].every((id) => byId.has(id));
   const set = numberingOf(

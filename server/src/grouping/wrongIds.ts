@@ -1,4 +1,3 @@
-import { listsBy } from '../log/listsBy.ts';
 import { activitiesOf, type Group, idOf, valuesOf } from './groups.ts';
 import { ranConcurrently } from './activity.ts';
 
@@ -7,7 +6,7 @@ import { ranConcurrently } from './activity.ts';
  * trusted, because in a crash loop a wrong myid soon outnumbers the right one.
  */
 export function correctWrongIds(groups: readonly Group[]): void {
-  const byId = listsBy(groups, idOf);
+  const byId = Map.groupBy(groups, idOf);
   for (const group of groups) {
     const [mostFrequent, ...others] = statedIds(group);
     const unusedId = others.find((id) => !byId.has(id) && timesStated(id, group) > 1);

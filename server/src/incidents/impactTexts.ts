@@ -7,7 +7,6 @@ import { endsWithRemoval } from '../facts/state/history/memberOutages.ts';
 import { isLongSearch, peerReportOf } from '../facts/state/outages/outages.ts';
 import { processIn } from '../facts/state/roles/inferredRoles.ts';
 import type { Span } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
@@ -298,7 +297,7 @@ function flappingImpact(incident: DiagnosedIncident, subject: string | undefined
 
 /** Reports the state, at the end of the logs, of the servers that did not rejoin. */
 function stillOutImpact(stillOut: readonly Server[], subject: string | undefined): Impact {
-  const states = listsBy(stillOut, lastStateOf);
+  const states = Map.groupBy(stillOut, lastStateOf);
   const impacts = [...states].map(([state, servers]) =>
     stateImpact(
       state,

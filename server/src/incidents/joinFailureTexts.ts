@@ -7,7 +7,7 @@ import { longestElection } from '../facts/state/outages/elections.ts';
 import { exitFailureDuring, failedStartText } from '../facts/state/outages/failedStarts.ts';
 import { periodsBegunIn } from '../facts/state/roles/periods.ts';
 import type { Interval } from '../log/instant.ts';
-import { only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { Statement } from '../protocol/statements.ts';

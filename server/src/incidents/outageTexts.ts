@@ -6,7 +6,6 @@ import { isSlowFsync } from '../diagnosis/traits.ts';
 import type { Cluster, Server } from '../facts/cluster.ts';
 import { capitalised, formatServerList, serverName } from '../facts/names.ts';
 import { periodBegunBy, periodsBegunIn } from '../facts/state/roles/periods.ts';
-import { listsBy } from '../log/listsBy.ts';
 import type { Statement } from '../protocol/statements.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { asFurtherFaults, ofCause } from './statements.ts';
@@ -55,7 +54,7 @@ export function otherServerSentences(
   // `dropoutSentences` names the learners that lost their connections together with the first.
   const unnamed = outages.filter(({ dropouts }) => !(dropouts && primary.dropouts));
   const affected = distinctServers(unnamed).filter((server) => !atFault.has(server) && server !== deposed);
-  const repeats = listsBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
+  const repeats = Map.groupBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
   const causes = [...repeats.values()].flatMap(([outage = primary, ...later]) => {
     const name = capitalised(serverName(outage.server));
     const text =

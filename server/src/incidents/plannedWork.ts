@@ -13,7 +13,6 @@ import { periodsBegunIn, periodsInRole } from '../facts/state/roles/periods.ts';
 import { MAX_STEP_GAP_MS } from '../facts/state/roles/staticMembership.ts';
 import { witnessAfter } from '../facts/state/roles/witnesses.ts';
 import { instant, type Span } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { formatDuration } from '../protocol/spans.ts';
 import type { DiagnosedIncident } from './classify.ts';
 import { withLaterFailure, withWholeRollout } from './rollouts.ts';
@@ -144,7 +143,7 @@ async function findActions(
       (round) => isSystematic(round, all, cluster),
     ),
   );
-  for (const [server, stops] of listsBy(unexplained(), (stop) => stop.server)) {
+  for (const [server, stops] of Map.groupBy(unexplained(), (stop) => stop.server)) {
     // Restarts that return to one server are a fault, such as a container that loses its data each time.
     const [stop] = stops;
     const [start] = stop && stops.length === 1 ? periodsBegunIn(server, 'starting', stop) : [];
@@ -301,7 +300,7 @@ function workOf(
       : 'planned-work',
     work: [
       ...additionSentences(combined, cluster),
-      ...[...listsBy(actions, ({ kind }) => kind).values()].map((same) => actionSentence(same, cluster)),
+      ...[...Map.groupBy(actions, ({ kind }) => kind).values()].map((same) => actionSentence(same, cluster)),
     ],
     looksPlanned: true,
   };

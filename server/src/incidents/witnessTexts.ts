@@ -4,7 +4,7 @@ import { compareNames } from '../facts/pauses/gcNodes.ts';
 import { isLoopbackEndpoint } from '../facts/sessions/attempts.ts';
 import type { ClientLog } from '../facts/sessions/clientLogs.ts';
 import { areTogether, type Loss, type Witnesses } from '../facts/sessions/witnesses.ts';
-import { only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import { quoteLog } from '../protocol/quoteLog.ts';
 import { formatDuration } from '../protocol/spans.ts';
 

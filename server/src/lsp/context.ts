@@ -1,4 +1,4 @@
-import type { CancellationToken, Connection } from 'vscode-languageserver/node';
+import type { CancellationToken, Connection, ResponseError } from 'vscode-languageserver/node';
 import type { Background } from './background.ts';
 import type { Editor } from './editor.ts';
 import type { FollowUp } from './followUp.ts';
@@ -29,4 +29,8 @@ export interface Context {
 }
 
 /** Answers one request; the signal is aborted when the client cancels it. */
-export type Handler<Params = never> = (context: Context, params: Params, signal: AbortSignal) => unknown;
+export type Handler<Params, Result> = (
+  context: Context,
+  params: Params,
+  signal: AbortSignal,
+) => Result | ResponseError | Promise<Result | ResponseError>;

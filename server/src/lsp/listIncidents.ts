@@ -15,7 +15,7 @@ export async function listIncidents(
   signal: AbortSignal,
 ): Promise<IncidentsWithUnassigned> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
-  const answer = await incidents(snapshot, params, { signal });
+  const answer = await incidents(snapshot, { ...params, isLocal: true }, { signal });
   void followUp.readForRoles(snapshot.ensembleIfBuilt?.partlyReadLogs ?? [], snapshot).catch(() => undefined);
   // In logs that keep growing, that would be repeated with each renewal.
   if (!editor.watcher.isGrowing) followUp.prepareSessions(snapshot);

@@ -6,9 +6,9 @@ const REST_FACTOR = 50;
 const MAX_REST_MS = 60_000;
 
 /** Delays a request that reads a whole document, which an editor repeats whenever a growing log is reloaded. */
-export function paced<Params extends { textDocument: TextDocumentIdentifier }>(
-  handler: Handler<Params>,
-): Handler<Params> {
+export function paced<Params extends { textDocument: TextDocumentIdentifier }, Result>(
+  handler: Handler<Params, Result>,
+): Handler<Params, Result> {
   const lastRuns = new WeakMap<object, { readonly version: number; readonly restsUntil: number }>();
   return async (context, params, signal) => {
     const { documents, watcher } = context.editor;

@@ -18,24 +18,14 @@ import { logDisplayInfo, sliceState } from '../features/slices/sliceState.ts';
 import { timelineLine } from '../features/timeline/timeline.ts';
 import { findSubject } from '../files/subject.ts';
 import {
-  type BundleParams,
-  type BundleReadParams,
   bundleRequests,
+  type Command,
   commands,
-  type CorrelateParams,
-  type EvidenceParams,
-  type FindParams,
-  type LogDisplayInfoParams,
-  type RecogniseParams,
+  type Request,
   requests as customRequests,
-  type SliceParams,
-  type SliceStateParams,
-  type SubjectParams,
-  type TimelineLineParams,
   type UpdateOptions,
 } from '../protocol/index.ts';
-import type { PageParams } from '../protocol/page.ts';
-import type { Handler } from './context.ts';
+import type { Context, Handler } from './context.ts';
 import {
   colours,
   compactLines,
@@ -87,26 +77,41 @@ import { paced } from './paced.ts';
  * A request's handler, and the response to send after an internal error. If `fallback` is undefined, the
  * error is shown to the user.
  */
-export interface Request {
-  readonly handler: Handler;
-  readonly fallback: unknown;
+export interface Route<Params = never, Result = unknown> {
+  readonly handler: Handler<Params, Result>;
+  readonly fallback: Result | undefined;
 }
 
-const request = <Params>(handler: Handler<Params>, fallback?: unknown): Request => ({
-  handler,
-  fallback,
-});
+/** The routes that some declared requests need, under the same keys. */
+type Routes<Declared> = {
+  readonly [Key in keyof Declared]: Declared[Key] extends Request<infer Params, infer Result>
+    ? Route<Params, Result>
+    : Declared[Key] extends Command<infer Params, infer Result>
+      ? Route<Params, Result>
+      : never;
+};
+
+const request = <Params, Result>(
+  handler: Handler<Params, Result>,
+  fallback?: Result,
+): Route<Params, Result> => ({ handler, fallback });
 
 /** A request that a view repeats when the findings are renewed. Its work delays the next renewal. */
-const charged = <Params>(handler: Handler<Params>, fallback?: unknown): Request =>
-  request<Params>(
-    (context, params, signal) => context.editor.watcher.charge(() => handler(context, params, signal)),
+const charged = <Params, Result>(
+  handler: Handler<Params, Result>,
+  fallback?: Result,
+): Route<Params, Result> =>
+  request<Params, Result>(
+    (context, params, signal) => context.editor.watcher.charge(async () => handler(context, params, signal)),
     fallback,
   );
 
 /** A request that is answered from the logs as they are now, unless it is only an update. */
-const renewing = <Params>(handler: Handler<Params>, fallback?: unknown): Request =>
-  charged<Params>((context, params, signal) => {
+const renewing = <Params, Result>(
+  handler: Handler<Params, Result>,
+  fallback?: Result,
+): Route<Params, Result> =>
+  charged<Params, Result>((context, params, signal) => {
     if (!(params as UpdateOptions).isUpdate) context.editor.watcher.renew();
     return handler(context, params, signal);
   }, fallback);
@@ -114,8 +119,8 @@ const renewing = <Params>(handler: Handler<Params>, fallback?: unknown): Request
 /** A handler whose locations are converted to the documents and lines that the editor shows. */
 const located =
   <Params extends TextDocumentPositionParams>(
-    handler: (...args: Parameters<Handler<Params>>) => Promise<Location[]>,
-  ): Handler<Params> =>
+    handler: (context: Context, params: Params, signal: AbortSignal) => Promise<Location[]>,
+  ): Handler<Params, Location[]> =>
   async (context, params, signal) => {
     const { editor } = context;
     const locations = await locationsInEditor(await handler(context, params, signal), editor);
@@ -125,14 +130,13 @@ const located =
 
 /** A handler that gets a correlation back from the client, with the lines that the editor shows. */
 const continuing =
-  <Params>(handler: Handler<Params>): Handler<Params> =>
+  <Params, Result>(handler: Handler<Params, Result>): Handler<Params, Result> =>
   async (context, params, signal) => {
     const { editor } = context;
     return toEditorLines(await handler(context, toEngineLines(params, editor), signal), [], editor);
   };
 
-/** All requests that the server handles, by method. */
-export const requests: Readonly<Record<string, Request>> = {
+const standardRoutes: Readonly<Record<string, Route>> = {
   'textDocument/hover': request(hoverAt, null),
   'textDocument/definition': renewing(located(definitionAt), []),
   'textDocument/references': renewing(located(referencesAt), []),
@@ -148,29 +152,25 @@ export const requests: Readonly<Record<string, Request>> = {
     [],
   ),
   'workspace/symbol': request(findSymbols, []),
+};
 
-  [customRequests.recognise]: request(
-    ({ editor }, params: RecogniseParams) => recogniseDocument(editor.workspace.catalogue, params),
-    null,
-  ),
-  [customRequests.subject]: request(
-    ({ editor }, params: SubjectParams) => findSubject(editor.workspace.catalogue, params),
-    null,
-  ),
-  [customRequests.detection]: request(detect, null),
-  [customRequests.cursor]: request(cursorAt, null),
-  [customRequests.compact]: request(compactLines, null),
-  [customRequests.trouble]: request(trouble, null),
-  [customRequests.inventory]: request(countLogs, null),
-  [customRequests.owners]: request(listServersOfLogs, null),
-  [customRequests.members]: charged(continuing(addServers), null),
-  [customRequests.before]: charged(continuing(listRowsBefore)),
-  [customRequests.zone]: request(findDefaultZone, null),
-  [customRequests.days]: request(listDays),
-  [customRequests.logs]: request(listLogs),
-  [customRequests.ask]: renewing(answerAssistant),
-  [customRequests.prompt]: renewing(writePrompt),
-  [customRequests.evidence]: request(async ({ editor }, { correlation, all }: EvidenceParams, signal) =>
+const customRoutes: Routes<typeof customRequests> = {
+  recognise: request(({ editor }, params) => recogniseDocument(editor.workspace.catalogue, params), null),
+  subject: request(({ editor }, params) => findSubject(editor.workspace.catalogue, params), null),
+  detection: request(detect, null),
+  cursor: request(cursorAt, null),
+  compact: request(compactLines, null),
+  trouble: request(trouble, null),
+  inventory: request(countLogs, null),
+  owners: request(listServersOfLogs, null),
+  members: charged(continuing(addServers), null),
+  before: charged(continuing(listRowsBefore)),
+  zone: request(findDefaultZone, null),
+  days: request(listDays),
+  logs: request(listLogs),
+  ask: renewing(answerAssistant),
+  prompt: renewing(writePrompt),
+  evidence: request(async ({ editor }, { correlation, all }, signal) =>
     evidenceToShare(
       toEngineLines(correlation, editor),
       await editor.workspace.snapshot(undefined, signal),
@@ -179,77 +179,75 @@ export const requests: Readonly<Record<string, Request>> = {
       all,
     ),
   ),
-  [customRequests.page]: charged(({ editor, connection }, params: PageParams, signal) =>
+  page: charged(({ editor, connection }, params, signal) =>
     editorPage(params, editor.workspace, {
       signal,
       progress: shareReporter(connection, params.progressToken),
     }),
   ),
-  [customRequests.report]: renewing(reportText),
-  [customRequests.merged]: charged(mergeLogs),
-  [customRequests.newRows]: request(listNewRows, null),
-  [customRequests.line]: request(describeLine),
-  [customRequests.recordText]: request(readRecordText),
-  [customRequests.notes]: charged(listNotes),
-  [customRequests.noteEntry]: renewing(writeNote),
-  [customRequests.notesFormat]: request(readNotesFormat),
-  [customRequests.appendToNotes]: request(appendNote),
-  [customRequests.timeline]: charged(readTimeline),
-  [customRequests.charts]: charged(readCharts),
-  [customRequests.timelineLine]: request(async ({ editor }, params: TimelineLineParams, signal) =>
+  report: renewing(reportText),
+  merged: charged(mergeLogs),
+  newRows: request(listNewRows, null),
+  line: request(describeLine),
+  recordText: request(readRecordText),
+  notes: charged(listNotes),
+  noteEntry: renewing(writeNote),
+  notesFormat: request(readNotesFormat),
+  appendToNotes: request(appendNote),
+  timeline: charged(readTimeline),
+  charts: charged(readCharts),
+  timelineLine: request(async ({ editor }, params, signal) =>
     timelineLine(await editor.workspace.snapshot(undefined, signal), params, { signal }),
   ),
-  [customRequests.slice]: request(({ editor }, params: SliceParams, signal) => {
+  slice: request(({ editor }, params, signal) => {
     // A time is looked up in a snapshot.
     if ('at' in params && ('time' in params.at || 'instant' in params.at)) editor.watcher.renew();
     return cutSlice(editor.workspace, params, { signal });
   }),
-  [customRequests.sliceState]: request(({ editor }, params: SliceStateParams, signal) =>
-    sliceState(editor.workspace, params, signal),
-  ),
-  [customRequests.find]: request(({ editor, connection }, params: FindParams, signal) =>
+  sliceState: request(({ editor }, params, signal) => sliceState(editor.workspace, params, signal)),
+  find: request(({ editor, connection }, params, signal) =>
     findFromSlice(editor.workspace, params, {
       signal,
       progress: shareReporter(connection, params.progressToken),
     }),
   ),
-  [customRequests.showing]: request(({ editor }, params: LogDisplayInfoParams, signal) =>
-    logDisplayInfo(editor.workspace, params, signal),
-  ),
+  showing: request(({ editor }, params, signal) => logDisplayInfo(editor.workspace, params, signal)),
+};
 
-  [bundleRequests.open]: request(({ editor }, params: BundleParams, signal) =>
-    openBundle(editor.workspace, params, { signal }),
+const bundleRoutes: Routes<typeof bundleRequests> = {
+  open: request(({ editor }, params, signal) => openBundle(editor.workspace, params, { signal })),
+  isCollected: request((_, params, signal) => isCollectedBundle(params, signal), false),
+  readLog: request(({ editor }, params, signal) => readLogIn(editor.workspace, params, signal)),
+  close: request(({ editor }, params) => closeBundle(editor.workspace, params)),
+  list: request(({ editor }, params, signal) => listBundle(editor.workspace, params, { signal })),
+  stat: request(({ editor }, params, signal) => statBundle(editor.workspace, params, { signal })),
+  read: request(({ editor }, params, signal) => readBundle(editor.workspace, params, { signal })),
+};
+
+const commandRoutes: Routes<typeof commands> = {
+  correlate: renewing((context, params, signal) =>
+    correlateWithPartialResults(context, withNotesText(context, params), signal),
   ),
-  [bundleRequests.isCollected]: request(
-    (_, params: BundleParams, signal) => isCollectedBundle(params, signal),
-    false,
-  ),
-  [bundleRequests.readLog]: request(({ editor }, params: BundleParams, signal) =>
-    readLogIn(editor.workspace, params, signal),
-  ),
-  [bundleRequests.close]: request(({ editor }, params: BundleParams) =>
-    closeBundle(editor.workspace, params),
-  ),
-  [bundleRequests.list]: request(({ editor }, params: BundleParams, signal) =>
-    listBundle(editor.workspace, params, { signal }),
-  ),
-  [bundleRequests.stat]: request(({ editor }, params: BundleParams, signal) =>
-    statBundle(editor.workspace, params, { signal }),
-  ),
-  [bundleRequests.read]: request(({ editor }, params: BundleReadParams, signal) =>
-    readBundle(editor.workspace, params, { signal }),
-  ),
+  records: renewing(recordsBetween),
+  session: renewing(answerSessionCommand),
+  sessions: renewing(listSessions),
+  nodes: renewing(listNodes),
+  clocks: renewing(measureClocks),
+  incidents: renewing(listIncidents),
+};
+
+const byName = <Key extends string>(
+  names: Readonly<Record<Key, string>>,
+  routes: Readonly<Record<Key, Route>>,
+): Record<string, Route> =>
+  Object.fromEntries((Object.keys(names) as Key[]).map((key) => [names[key], routes[key]]));
+
+/** All requests that the server handles, by method. */
+export const requests: Readonly<Record<string, Route>> = {
+  ...standardRoutes,
+  ...byName(customRequests, customRoutes),
+  ...byName(bundleRequests, bundleRoutes),
 };
 
 /** The handlers of `workspace/executeCommand`, by command. */
-export const commandRequests: Readonly<Record<string, Request>> = {
-  [commands.correlate]: renewing((context, params: CorrelateParams, signal) =>
-    correlateWithPartialResults(context, withNotesText(context, params), signal),
-  ),
-  [commands.records]: renewing(recordsBetween),
-  [commands.session]: renewing(answerSessionCommand),
-  [commands.sessions]: renewing(listSessions),
-  [commands.nodes]: renewing(listNodes),
-  [commands.clocks]: renewing(measureClocks),
-  [commands.incidents]: renewing(listIncidents),
-};
+export const commandRequests: Readonly<Record<string, Route>> = byName(commands, commandRoutes);

@@ -18,7 +18,7 @@ import type { Context, Delegate, Handler, RawRequest } from './context.ts';
 import { Editor } from './editor.ts';
 import { FollowUp } from './followUp.ts';
 import { withCanonicalUris } from './incomingUris.ts';
-import { commandRequests, type Request, requests } from './requests.ts';
+import { commandRequests, requests, type Route } from './requests.ts';
 import { trafficReader } from './trafficReader.ts';
 
 /** Options for running work in threads. Without them, everything runs on the calling thread. */
@@ -47,10 +47,10 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
 
   /** Forwards a request to the delegate if its handler finds too many files. */
   const withDelegation = (
-    { handler, fallback }: Request,
+    { handler, fallback }: Route,
     raw: RawRequest,
     token: CancellationToken,
-  ): Request => ({
+  ): Route => ({
     fallback,
     handler: async (...args) => {
       try {
@@ -87,7 +87,7 @@ export function serve(connection: Connection, { indexer, delegateFor }: ServerOp
 async function answer(
   context: Context,
   name: string,
-  { handler, fallback }: Request,
+  { handler, fallback }: Route,
   params: unknown,
   token: CancellationToken,
 ): Promise<unknown> {
@@ -103,7 +103,7 @@ async function answer(
     // Race against the abort, because a handler that is waiting for the disk cannot check its signal.
     const aborted = new Promise((resolve) => abort.signal.addEventListener('abort', resolve)).then(cancelled);
     const result = await Promise.race([
-      (handler as Handler<unknown>)(context, params, abort.signal),
+      (handler as Handler<unknown, unknown>)(context, params, abort.signal),
       aborted,
     ]);
     const notes = context.editor.workspace.catalogue.known().filter(({ quoted }) => quoted);

@@ -2,7 +2,6 @@ import { t } from '#translate';
 import { PEER_UNREACHABLE, START_ATTEMPTS } from '../facts/messages/countedMessages.ts';
 import { formatServerList } from '../facts/names.ts';
 import { MAX_UNEXPLAINED, unexplainedPatterns } from '../findings/list/patterns.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { commandLink } from '../protocol/commandLink.ts';
 import type { LogExtent, LogLineCount } from '../protocol/logLines.ts';
 import { roleLabel } from '../protocol/member.ts';
@@ -35,7 +34,7 @@ export function logLineBlocks(findings: Findings, style: OutputStyle): OutputBlo
     ensembles.flatMap(({ servers }) => servers).length > 1 ||
     new Set(logLines.map((row) => row.loggedBy)).size > 2;
   // Every message gets a row before any gets a second.
-  const firsts = [...listsBy(logLines, ({ id }) => id.split('/')[0]).values()].flatMap((same) =>
+  const firsts = [...Map.groupBy(logLines, ({ id }) => id.split('/')[0]).values()].flatMap((same) =>
     same.slice(0, 1),
   );
   const shown = new Set([...new Set([...firsts, ...logLines])].slice(0, style.maxRows));
@@ -93,7 +92,7 @@ export function extentFields(findings: Findings, style: OutputStyle): LabelledFi
   return (findings.extents ?? []).flatMap((extent) => {
     const { from, to, lastLines, refusedLater: later } = extent;
     const span = t('{0} to {1}', minuteText(from, style), minuteText(to, style));
-    const ends = Array.from(listsBy(lastLines, endOf), ([end, servers]) =>
+    const ends = Array.from(Map.groupBy(lastLines, endOf), ([end, servers]) =>
       t('{0}: {1}', formatServerList(servers), end),
     );
     return [

@@ -4,7 +4,6 @@ import { sentences } from '../advice/step.ts';
 import { isAggravating, isOnlyProcessEnd } from '../diagnosis/traits.ts';
 import { capitalised } from '../facts/names.ts';
 import { asFurtherFaults } from '../incidents/statements.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { isStopOrKill } from '../protocol/causeTraits.ts';
 import type { Finding, IncidentCause } from '../protocol/incidents.ts';
 import { isSameLine } from '../protocol/lineLocation.ts';
@@ -25,7 +24,7 @@ export function whyField(statements: readonly Statement[]): LabelledField[] {
 /** Gives each further fault a row, with its time if that is known. */
 export function alsoField(statements: readonly Statement[], { time }: OutputStyle): LabelledField[] {
   const faults = statements.filter(({ role }) => role === 'also');
-  const dated = [...listsBy(faults, ({ at }) => at)].flatMap(([at, same]) =>
+  const dated = [...Map.groupBy(faults, ({ at }) => at)].flatMap(([at, same]) =>
     at === undefined ? [] : { at, text: sentences(...textsIn(same, 'also')) },
   );
   return listField(t('Also'), [

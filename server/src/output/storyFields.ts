@@ -5,7 +5,6 @@ import { onlyReads, SLACK_MS } from '../facts/actions/action.ts';
 import { LEAD_MS } from '../facts/actions/justBefore.ts';
 import { shortMessage } from '../facts/routine/shortMessage.ts';
 import { readAction } from '../log/hostActivity.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { splitSyslogMessage } from '../log/syslogHeader.ts';
 import { isStopOrKill, isUnknownCause } from '../protocol/causeTraits.ts';
 import { startOf } from '../protocol/findingVerdict.ts';
@@ -142,7 +141,7 @@ function mayHaveLedTo(finding: Finding, { instant, lines: [line] }: UnusualRow):
 /** Quotes the action that came just before most incidents of a recurrence. */
 export function commonActionQuotes(incidents: readonly Incident[], style: OutputStyle): Quote[] {
   const lines = incidents.flatMap(({ precededBy = [] }) => precededBy[0]?.lines[0] ?? []);
-  for (const [text, same] of listsBy(lines, (line) => shortMessage(line.text))) {
+  for (const [text, same] of Map.groupBy(lines, (line) => shortMessage(line.text))) {
     const [line] = same;
     if (line && same.length > incidents.length / 2)
       return [

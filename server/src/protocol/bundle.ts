@@ -1,24 +1,3 @@
-/**
- * Custom requests about archives (bundles), from client to server. `read` takes {@link BundleReadParams}, and
- * the others {@link BundleParams}.
- */
-export const bundleRequests = {
-  /** Opens an archive, and includes its logs in later answers. */
-  open: 'logLens/bundle/open',
-  /** Says whether `log-lens collect` wrote an archive, without opening it. */
-  isCollected: 'logLens/bundle/isCollected',
-  /** Returns the URI of a log that has been read from an archive or a compressed file, or else null. */
-  readLog: 'logLens/bundle/readLog',
-  /** Excludes its logs again. */
-  close: 'logLens/bundle/close',
-  /** Lists a folder in an archive. */
-  list: 'logLens/bundle/list',
-  /** Returns the type and size of an entry. */
-  stat: 'logLens/bundle/stat',
-  /** Reads bytes of a file in an archive. */
-  read: 'logLens/bundle/read',
-} as const;
-
 export interface BundleParams {
   /** URI of an archive, or of an entry in one. */
   uri: string;

@@ -42,7 +42,6 @@ export * from './correlationLayout.ts';
 export type { LogRow, ServerRow } from './logRows.ts';
 export * from './marks.ts';
 export { writerNames } from './serverLogs.ts';
-export { bundleRequests } from './bundle.ts';
 export {
   BUNDLE_EXTENSION,
   BUNDLE_SCHEME,
@@ -53,7 +52,8 @@ export {
   parseSliceUri,
   sourceUriOf,
 } from './documentUris.ts';
-export { commands, requests, notifications } from './methods.ts';
+export { notifications } from './methods.ts';
+export * from './requests.ts';
 export { isRoleUnread, memberLabel, nodeLabel, roleLabel, displayText } from './member.ts';
 export { findTimestamp, invalidTimeText, parseEnteredSpan } from './enteredTime.ts';
 export { type FoldedLogs, foldRotatedFiles } from './foldLogs.ts';
@@ -64,6 +64,7 @@ export { formatDelta, formatSpan, formatDuration } from './spans.ts';
 export type * from './methods.ts';
 export * from './page.ts';
 export * from './units.ts';
+export { sessionIdAt, sessionIdIn } from './sessionId.ts';
 export { stepsUpToTest, stepText } from './steps.ts';
 export { textWidth } from './textWidth.ts';
 export { truncated } from './truncated.ts';

@@ -7,7 +7,7 @@ import { isArchiveName, isNote } from '../files/discover.ts';
 import { isInFolder } from '../files/fileUris.ts';
 import { isLog } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
-import { only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import { bundleUri, parseBundleUri } from '../protocol/documentUris.ts';
 import { looksLikeTime } from '../protocol/enteredTime.ts';
 import { filesByName, isNamedBy, shortNamesOf } from '../workspace/places.ts';

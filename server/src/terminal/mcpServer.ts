@@ -1,18 +1,17 @@
 import { t } from '#translate';
-import { Server } from '@modelcontextprotocol/sdk/server/index.js';
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import {
-  CallToolRequestSchema,
   type CallToolResult,
-  ErrorCode,
   type InitializeResult,
-  ListToolsRequestSchema,
-  McpError,
   type ProgressNotification,
   type ProgressToken,
-} from '@modelcontextprotocol/sdk/types.js';
+  ProtocolError,
+  ProtocolErrorCode,
+  Server,
+  type Tool,
+} from '@modelcontextprotocol/server';
+import { serveStdio, StdioServerTransport } from '@modelcontextprotocol/server/stdio';
 import { once } from 'node:events';
-import { Readable } from 'node:stream';
+import { PassThrough, Readable } from 'node:stream';
 import { warn } from './display.ts';
 import { limitedMessages, MAX_MESSAGE_BYTES } from './mcpInput.ts';
 
@@ -28,32 +27,43 @@ const PROGRESS_INTERVAL_MS = 1_000;
 
 /** Answers standard input. Resolves when all input is answered, or the output is closed. */
 export async function serveTools(offer: ToolServer): Promise<void> {
-  const { serverInfo, instructions, tools } = offer;
-  // eslint-disable-next-line @typescript-eslint/no-deprecated -- McpServer takes no JSON schemas
-  const server = new Server(serverInfo, { capabilities: { tools: {} }, instructions });
-  server.setRequestHandler(ListToolsRequestSchema, () => ({ tools }));
-  server.setRequestHandler(CallToolRequestSchema, ({ params }, { signal, sendNotification }) => {
-    const names = tools.map(({ name }) => name);
-    if (!names.includes(params.name))
-      throw new McpError(ErrorCode.InvalidParams, `Unknown tool. Available tools: ${names.join(', ')}.`);
-    const token = params._meta?.progressToken;
-    const stop = token === undefined ? undefined : reportProgress(token, sendNotification);
-    return offer.call(params.name, params.arguments, signal).finally(stop);
-  });
-  server.onerror = () => warn(t('mcp: ignored a line that is not one JSON-RPC 2.0 message'));
+  const input = new PassThrough();
+  const transport = new StdioServerTransport(input);
+  const refuse = (id: string | number | undefined): void => {
+    const message = `The message is larger than ${MAX_MESSAGE_BYTES >> 20} MiB. Save the text as a file beside the logs.`;
+    void transport.send({ jsonrpc: '2.0', id, error: { code: ProtocolErrorCode.InvalidRequest, message } });
+  };
+  const onerror = (): void => warn(t('mcp: ignored a line that is not one JSON-RPC 2.0 message'));
+  const connection = serveStdio(() => createServer(offer), { transport, onerror });
+  // At the end of its input, the library would drop the calls that a script has piped in.
+  Readable.from(limitedMessages(process.stdin, refuse)).pipe(input, { end: false });
   process.stdout.once('close', () => {
     // A file has no `unref`, and ends by itself.
     if ('unref' in process.stdin) process.stdin.unref();
-    void server.close();
+    void connection.close();
   });
-  const refuse = (id: string | number | undefined): void => {
-    const message = `The message is larger than ${MAX_MESSAGE_BYTES >> 20} MiB. Save the text as a file beside the logs.`;
-    void transport.send({ jsonrpc: '2.0', id, error: { code: ErrorCode.InvalidRequest, message } });
-  };
-  const transport = new StdioServerTransport(Readable.from(limitedMessages(process.stdin, refuse)));
-  await server.connect(transport);
   await once(process, 'beforeExit');
 }
+
+/* eslint-disable @typescript-eslint/no-deprecated -- McpServer would check the arguments, in words of its own */
+function createServer(offer: ToolServer): Server {
+  const { serverInfo, instructions, tools } = offer;
+  const server = new Server(serverInfo, { capabilities: { tools: {} }, instructions });
+  server.setRequestHandler('tools/list', () => ({ tools: tools as Tool[] }));
+  server.setRequestHandler('tools/call', ({ params }, { mcpReq: { signal, notify } }) => {
+    const names = tools.map(({ name }) => name);
+    if (!names.includes(params.name))
+      throw new ProtocolError(
+        ProtocolErrorCode.InvalidParams,
+        `Unknown tool. Available tools: ${names.join(', ')}.`,
+      );
+    const token = params._meta?.progressToken;
+    const stop = token === undefined ? undefined : reportProgress(token, notify);
+    return offer.call(params.name, params.arguments, signal).finally(stop);
+  });
+  return server;
+}
+/* eslint-enable @typescript-eslint/no-deprecated */
 
 /** Reports progress every second. Returns a function that stops it. */
 function reportProgress(

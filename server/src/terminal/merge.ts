@@ -14,7 +14,6 @@ import { readingProblem } from '../files/logFile.ts';
 import { cached } from '../log/cached.ts';
 import { clockErrorNotes } from '../log/clock.ts';
 import { instant } from '../log/instant.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { formatMoment } from '../log/zone.ts';
 import { floodPrefix } from '../protocol/merged.ts';
 import { visibleText } from '../protocol/visibleText.ts';
@@ -133,7 +132,7 @@ async function indexLogs(
 /** Says once for each time zone which logs it is assumed for. */
 function assumedZoneNotes(logs: readonly DatedLog[]): string[] {
   const assumed = logs.filter(({ log, clock }) => clock.zone.assumed && log.dialect.timeBase === 'local');
-  return [...listsBy(assumed, ({ clock }) => clock.zone.name)].flatMap(([name, [first, ...others]]) => {
+  return [...Map.groupBy(assumed, ({ clock }) => clock.zone.name)].flatMap(([name, [first, ...others]]) => {
     if (!first) return [];
     const file = displayPath(first.log.uri);
     return others.length === 0

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { promptAbout, promptOfCorrelation, promptOfPaste } from '../features/assistants/prompt.ts';
 import type { ToolContext } from '../features/assistants/toolContext.ts';
 import { incidents } from '../findings/list/incidents.ts';
-import { only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import type { Correlation } from '../protocol/correlation.ts';
 import { latestFindingOf } from '../protocol/incidents.ts';
 import { decodeText } from '../reading/text/decodeText.ts';

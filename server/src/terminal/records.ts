@@ -2,7 +2,6 @@ import { t } from '#translate';
 import { eachRecordOfLog } from '../files/eachRecordOfLog.ts';
 import type { LogFile } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
-import { listsBy } from '../log/listsBy.ts';
 import type { LogRecord } from '../log/record.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import { chunksOf } from '../reading/records/eachRecord.ts';
@@ -39,7 +38,7 @@ export async function records(args: Arguments, print: Print): Promise<number> {
     for (const { uri, reason, partly } of opened.unread)
       warn(t(partly ? '{0}: {1}' : '{0}: not read: {1}', displayPath(uri), reason));
   const datedLogs = await logsWithClocks(opened);
-  const byFile = listsBy(datedLogs, ({ log }) => fileOf(log.uri));
+  const byFile = Map.groupBy(datedLogs, ({ log }) => fileOf(log.uri));
   const warnings = new Set<string>();
   for (const { log, clock } of datedLogs) {
     for (const text of clock.ambiguities ?? []) warn(t('{0}: {1}', displayPath(log.uri), text));

@@ -7,7 +7,7 @@ import type { Folder } from '../grouping/hostFolders.ts';
 import { withoutDomain } from '../grouping/hostWords.ts';
 import { findOrigins, type Origin } from '../grouping/origins.ts';
 import { cached, cachedByText } from '../log/cached.ts';
-import { only } from '../log/listsBy.ts';
+import { only } from '../log/lists.ts';
 import type { DatedLog } from './clocks/datedLogs.ts';
 import { withOwnerNames } from './ensembles/joinEnsembles.ts';
 import type { Ensemble } from './nodes/ensemble.ts';

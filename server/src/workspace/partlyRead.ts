@@ -3,7 +3,6 @@ import { t } from '#translate';
 import type { LogFile, Unusable } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
 import { alreadyRead } from '../files/passResults.ts';
-import { listsBy } from '../log/listsBy.ts';
 import { joinUnparsed, type UnparsedLines } from '../log/unparsed.ts';
 import { incompleteTexts } from '../protocol/omissions.ts';
 import { bytesOfBlocks } from '../reading/records/block.ts';
@@ -38,7 +37,7 @@ function notReadNotes({ unreadable, nonLogFiles, nameOf }: ReadFiles): string[] 
     ...nonLogFiles.filter(({ isOverLimit }) => isOverLimit),
   ];
   const namesOf = (some: readonly Unusable[]): string => shortList(some.map(({ uri }) => nameOf(uri)));
-  const byReason = [...listsBy(unread, ({ reason }) => reason)];
+  const byReason = [...Map.groupBy(unread, ({ reason }) => reason)];
   const others = byReason.slice(MAX_REASONS).flatMap(([, same]) => same);
   return [
     ...byReason
@@ -83,7 +82,7 @@ function misreadNotes(logs: readonly LogFile[], nameOf: Snapshot['nameOf']): str
     linesIn: (log: LogFile) => UnparsedLines | undefined,
     write: (places: string) => string,
   ): string[] => {
-    const places = [...listsBy(logs, ({ uri }) => fileOf(uri))].flatMap(([file, parts]) => {
+    const places = [...Map.groupBy(logs, ({ uri }) => fileOf(uri))].flatMap(([file, parts]) => {
       const lines = parts.map(linesIn).reduce(joinUnparsed);
       const range = lines && [...new Set([lines.first + 1, lines.last + 1])].join('-');
       return range === undefined ? [] : `${nameOf(file)}:${range}`;

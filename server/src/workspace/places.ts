@@ -1,6 +1,5 @@
 // Short names for files in archives, and the files that such a name stands for.
 import { cachedByText } from '../log/cached.ts';
-import { listsBy } from '../log/listsBy.ts';
 import type { Snapshot } from './snapshot.ts';
 
 /** These folders are on every host, and so name none. */
@@ -28,7 +27,7 @@ export function isNamedBy(path: string, name: string): boolean {
  * other of `paths` has these. A plain file keeps its path, because people click on it.
  */
 export function pathShortener(paths: readonly string[]): (path: string) => string {
-  const byFileName = listsBy(paths, fileNameOf);
+  const byFileName = Map.groupBy(paths, fileNameOf);
   const isCommon = cachedByText((folder) => paths.every((path) => segmentsOf(path).includes(folder)));
   return cachedByText((path) => {
     const [, inside] = /!\/(.*\/)/.exec(path) ?? [];

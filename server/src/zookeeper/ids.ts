@@ -1,4 +1,8 @@
 import { t } from '#translate';
+import { formatSessionId, parseSessionId } from '../protocol/sessionId.ts';
+import { formatDuration } from '../protocol/spans.ts';
+
+export { formatSessionId, parseSessionId };
 
 /** The parts of a 64-bit ZooKeeper session id. */
 export interface DecodedSessionId {
@@ -18,27 +22,6 @@ export interface DecodedSessionId {
   /** Java's `Long.hashCode`, signed. */
   readonly hash: number;
 }
-
-/**
- * Parses a session id to an unsigned 64-bit number. Accepts every form that ZooKeeper prints:
- * `0x2001776d0d90000`, the doubled `0x0x2001776d0d90000` of ConnectionBean, and signed decimal
- * (LearnerHandler.packetToString, AdminServer). Undefined for other text, or if it does not fit 64 bits.
- */
-export function parseSessionId(text: string): bigint | undefined {
-  const trimmed = text.trim();
-  const hex = /^(?:0x)+([0-9a-f]{1,16})$/i.exec(trimmed);
-  if (hex) return BigInt(`0x${hex[1]}`);
-  if (/^-?\d{1,20}$/.test(trimmed)) {
-    const value = BigInt(trimmed);
-    if (value >= -(1n << 63n) && value < 1n << 64n) return BigInt.asUintN(64, value);
-    return undefined;
-  }
-  const bare = /^[0-9a-f]{14,16}$/i.exec(trimmed);
-  return bare ? BigInt(`0x${trimmed}`) : undefined;
-}
-
-/** `0x2001776d0d90000`: as `Long.toHexString` prints it. */
-export const formatSessionId = (id: bigint): string => `0x${id.toString(16)}`;
 
 /**
  * Decodes an id: 8 bits of server id, 40 bits of timestamp and 16 bits of counter
@@ -83,6 +66,9 @@ const MIN_EPOCH_STAMP = 3.2e11;
 /** An earlier timestamp is a date too, if the id was logged within two years of that date. */
 const MAX_TENURE_MS = 6.3e10;
 
+/** The owner of a TTL node begins with these bits, and ends with 40 bits of milliseconds (EphemeralType). */
+const TTL_PREFIX = 0xff_0000n;
+
 /** Whether an id is a plain counter. As ZooKeeper's, it would be from the first second of its host's uptime. */
 export const isCounterId = (id: bigint): boolean => id > 0n && id >> 16n < 1_000n;
 
@@ -92,6 +78,15 @@ function clockOf(id: bigint, stampMs: number, loggedAt: number): Pick<DecodedSes
   if (id === 1n << 63n) {
     return { clock: 'unknown', reason: t('This value marks a container node; it is not a session.') };
   }
+  // Only a server with myid 255 can log such an id as a session.
+  if (id >> 40n === TTL_PREFIX && loggedAt === Infinity)
+    return {
+      clock: 'unknown',
+      reason: t(
+        'This value marks a node with a TTL of {0}. It is a session only if a server has myid 255.',
+        formatDuration(Number(BigInt.asUintN(40, id))),
+      ),
+    };
   if (isCounterId(id))
     return {
       clock: 'unknown',

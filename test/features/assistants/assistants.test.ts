@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
+import { withGeneratedParts } from '../../../scripts/manifest/manifest.ts';
 import { joinWithinLimit, limitedNotes } from '../../../server/src/features/assistants/answerText.ts';
 import { tools } from '../../../server/src/features/assistants/tools.ts';
 import { markLogText, markedQuote } from '../../../server/src/output/assistant.ts';
@@ -36,27 +37,14 @@ describe('answers for assistants', () => {
   });
 });
 
-describe('the tools in package.json', () => {
-  const read = (name: string): unknown => JSON.parse(readFileSync(name, 'utf8'));
-  const { contributes } = read('package.json') as {
-    readonly contributes: { readonly languageModelTools: readonly ContributedTool[] };
-  };
+describe('package.json', () => {
+  it('has the tools and first lines of the code. If not, run npm run docs', () => {
+    const text = readFileSync('package.json', 'utf8');
+    assert.deepEqual(JSON.parse(text), withGeneratedParts(text));
+  });
 
-  it('match those of log-lens mcp, including their descriptions', () => {
-    const titles = read('package.nls.json') as Record<string, string>;
-    assert.deepEqual(
-      contributes.languageModelTools.map(({ name, displayName, modelDescription, inputSchema }) => [
-        name.replace('logLens_', ''),
-        { title: titles[displayName.slice(1, -1)], description: modelDescription, inputSchema },
-      ]),
-      Object.entries(tools),
-    );
+  it('gives each tool the title that log-lens mcp does', () => {
+    const titles = JSON.parse(readFileSync('package.nls.json', 'utf8')) as Record<string, string>;
+    for (const [name, { title }] of Object.entries(tools)) assert.equal(titles[`tool.${name}`], title);
   });
 });
-
-interface ContributedTool {
-  readonly name: string;
-  readonly displayName: string;
-  readonly modelDescription: string;
-  readonly inputSchema: unknown;
-}

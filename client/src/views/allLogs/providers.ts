@@ -123,7 +123,7 @@ async function findOriginal(
   const column = character - ((allLogs.layout.lines[line]?.text.length ?? 0) - record.text.length);
   const start = await slices.documentFor({ uri: vscode.Uri.parse(record.uri), line: record.line });
   const location = { uri: record.uri, line: record.line };
-  const lines = (await server.requestIfRunning<string[]>(requests.recordText, location)) ?? [];
+  const lines = (await server.requestIfRunning(requests.recordText, location)) ?? [];
   const found = column < 0 ? undefined : originalPosition(record.text, column, lines);
   if (!found) return { record, firstLine: lines[0], place: undefined };
   // The log of another program gets its hovers only on demand.

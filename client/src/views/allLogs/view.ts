@@ -197,7 +197,7 @@ export class AllLogs implements vscode.Disposable {
     return this.#update(async (merged, filter, editor) => {
       const question = questionInView(editor, this, filter);
       const params: MergedParams = { ...question, defersRawData: lacksRawData(merged) };
-      const answer = await this.#server.requestIfRunning<MergedLog>(requests.merged, params);
+      const answer = await this.#server.requestIfRunning(requests.merged, params);
       return { merged: await this.#withNewRows(answer ?? merged, filter), question };
     });
   }
@@ -250,7 +250,7 @@ export class AllLogs implements vscode.Disposable {
 
   async #withNewRows(merged: MergedLog, filter: LogFilter): Promise<MergedLog> {
     if (!this.isLive || merged.to !== undefined) return merged;
-    const more = await this.#server.requestIfRunning<NewRows>(requests.newRows, {
+    const more = await this.#server.requestIfRunning(requests.newRows, {
       filter,
       sources: merged.sources,
     });

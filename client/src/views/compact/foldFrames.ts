@@ -1,6 +1,7 @@
 // Folds stack frames while the compact view is on. They are ranges of the kind `imports`, which VS Code folds once in
 // each editor. After that, the user's own folding decides.
 import * as vscode from 'vscode';
+import { foldingRanges } from '#protocol';
 import type { ServerProcess } from '../../connection/languageClient.ts';
 import type { Presence } from '../../detection/presence.ts';
 import { readGrid } from '../layout.ts';
@@ -29,7 +30,7 @@ export function foldStackFrames(
   ): Promise<vscode.FoldingRange[] | undefined> => {
     if (document.languageId === 'log' && !server.isEnabledIn(document)) return undefined;
     const params = { textDocument: { uri: document.uri.toString() } };
-    const all = await server.requestIfRunning<Fold[]>('textDocument/foldingRange', params, token);
+    const all = await server.requestIfRunning(foldingRanges, params, token);
     // Without ranges, VS Code folds by indentation.
     if (!all?.length) return undefined;
     // VS Code reports the cursors and the visible ranges before it answers a later request.

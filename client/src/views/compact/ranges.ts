@@ -42,7 +42,7 @@ export class CompactRanges {
     const key = [block, document.version, offsetMinutes, isNarrow].join();
     const ranges =
       cache.get(key) ??
-      (await this.#server.requestIfRunning<CompactRange[]>(requests.compact, {
+      (await this.#server.requestIfRunning(requests.compact, {
         uri: document.uri.toString(),
         fromLine: block * BLOCK_LINES,
         toLine: (block + 1) * BLOCK_LINES,

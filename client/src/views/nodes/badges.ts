@@ -23,7 +23,7 @@ export function badgeLogs(server: ServerProcess, incidents: IncidentsView): vsco
   let namesakes = namesakesAmong(vscode.window.visibleTextEditors);
   const refresh = async (): Promise<void> => {
     if (!isOn() && namesakes.size === 0) return;
-    const answer = await server.requestIfRunning<OwnersAnswer>(requests.owners, {});
+    const answer = await server.requestIfRunning(requests.owners, {});
     // Null while the servers are being identified again. Keep the old badges until then.
     if (!answer) return;
     owners = ownersByFile(answer);

@@ -186,14 +186,14 @@ export class IncidentPage implements vscode.Disposable {
   }
 
   async #requestPage(params: PageParams, token: vscode.CancellationToken): Promise<EditorPage> {
-    return (await this.#server.client()).sendRequest<EditorPage>(requests.page, params, token);
+    return (await this.#server.client()).request(requests.page, params, token);
   }
 
   /** Requests a page that reads all logs or all data. If the user cancels that, the page says so. */
   async #requestLongPage(params: PageParams, token: vscode.CancellationToken): Promise<EditorPage> {
     const cancel = new vscode.CancellationTokenSource();
     token.onCancellationRequested(() => cancel.cancel());
-    const page = await requestWithProgress<EditorPage>(this.#server, requests.page, params, cancel);
+    const page = await requestWithProgress(this.#server, requests.page, params, cancel);
     return page ?? this.#requestPage({ ...params, isDraft: true, isCancelled: true }, token);
   }
 

@@ -197,7 +197,7 @@ export class TimelinePanel {
       if (!this.#hasLanes && choice === this.#choice && !token.isCancellationRequested) this.#draw(lanes);
     });
     try {
-      return await client.sendRequest<(Timeline & ChosenEnsemble) | null>(requests.timeline, params, token);
+      return await client.request(requests.timeline, params, token);
     } catch (error) {
       if (token.isCancellationRequested) return null;
       throw error;
@@ -257,7 +257,7 @@ export class TimelinePanel {
       if (!isUpdate) show(received());
     });
     try {
-      show(await client.sendRequest<Chart[]>(requests.charts, params, token));
+      show(await client.request(requests.charts, params, token));
       this.#hasCharts = true;
     } catch (error) {
       show(received().filter(({ percentRead }) => percentRead === undefined));
@@ -270,7 +270,7 @@ export class TimelinePanel {
   async #lineAt(serverInstant: ServerInstant): Promise<TimelineLine | null> {
     const client = await this.#services.server.client();
     const params: TimelineLineParams & EnsembleChoice = { ...serverInstant, ...this.#choice };
-    return client.sendRequest<TimelineLine | null>(requests.timelineLine, params);
+    return client.request(requests.timelineLine, params);
   }
 
   async #sendLineAt(serverInstant: ServerInstant): Promise<void> {
@@ -296,7 +296,7 @@ export class TimelinePanel {
     if (!this.#isReady || !this.#panel.visible || !isHandledLog(document)) return;
     const client = await this.#services.server.client();
     const params: CursorParams = { uri: document.uri.toString(), line: selection.active.line };
-    const answer = await client.sendRequest<CursorAnswer | null>(requests.cursor, params);
+    const answer = await client.request(requests.cursor, params);
     if (answer?.instant !== undefined) this.#post({ type: 'cursor', instant: answer.instant });
   }
 

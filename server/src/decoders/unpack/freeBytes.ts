@@ -1,14 +1,9 @@
-import * as workerThreads from 'node:worker_threads';
+import { isMarkedAsUntransferable, MessageChannel, type MessagePort } from 'node:worker_threads';
 
-/** Node 20, which the oldest supported VS Code has, lacks this function. It copies such a buffer. */
-const { isMarkedAsUntransferable } = workerThreads as {
-  isMarkedAsUntransferable?: (value: object) => boolean;
-};
+let closedPort: MessagePort | undefined;
 
-let closedPort: workerThreads.MessagePort | undefined;
-
-function openAndClosePort(): workerThreads.MessagePort {
-  const { port1 } = new workerThreads.MessageChannel();
+function openAndClosePort(): MessagePort {
+  const { port1 } = new MessageChannel();
   port1.close();
   return port1;
 }
@@ -18,6 +13,6 @@ function openAndClosePort(): workerThreads.MessagePort {
  * every 20 MB of buffers would cause a full GC. The pool that small buffers share is left alone.
  */
 export function freeBytes({ buffer }: Uint8Array): void {
-  if (isMarkedAsUntransferable?.(buffer)) return;
+  if (isMarkedAsUntransferable(buffer)) return;
   (closedPort ??= openAndClosePort()).postMessage(undefined, [buffer as ArrayBuffer]);
 }

@@ -32,8 +32,7 @@ export async function* unpackGzip(source: ByteSource, control: TaskControl): Asy
     let step = await chunks.next();
     try {
       for (; !step.done; step = await chunks.next()) {
-        // Node has crc32 from 20.15 on.
-        if (typeof crc32 === 'function') checksum = crc32(step.value, checksum);
+        checksum = crc32(step.value, checksum);
         yield step.value;
       }
     } finally {
@@ -44,7 +43,7 @@ export async function* unpackGzip(source: ByteSource, control: TaskControl): Asy
     const trailer = await reader.peek(TRAILER_BYTES);
     if (trailer.length < TRAILER_BYTES) throw new Damaged(t('the {0} data is truncated', 'gzip'));
     const storedChecksum = new DataView(trailer.buffer, trailer.byteOffset).getUint32(0, true);
-    if (typeof crc32 === 'function' && storedChecksum !== checksum) hasMismatch = true;
+    if (storedChecksum !== checksum) hasMismatch = true;
     reader.position += TRAILER_BYTES;
   }
   if (hasMismatch) throw new Damaged(t('{0} checksum mismatch, so some lines may be corrupt', 'gzip'));

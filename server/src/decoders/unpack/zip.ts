@@ -144,8 +144,7 @@ export async function* checkedBytes(
   let sum = 0;
   for await (const chunk of chunks) {
     const declared = chunk.subarray(0, remaining);
-    // Node has crc32 from 20.15 on.
-    sum = typeof crc32 === 'function' ? crc32(declared, sum) : crc;
+    sum = crc32(declared, sum);
     remaining -= declared.length;
     yield declared;
     if (chunk.length > declared.length)

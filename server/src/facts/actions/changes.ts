@@ -1,5 +1,4 @@
 // Which actions are changes. The cause of a fault is often old and on another host, so none is judged.
-import { listsBy } from '../../log/listsBy.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { isFromTerminal } from '../routine/routine.ts';
 import { shortMessage } from '../routine/shortMessage.ts';
@@ -66,7 +65,7 @@ const rowKeyOf = (action: Action): string =>
     : `${action.kind} ${action.by} ${action.what}`;
 
 const groupsOf = <Item>(items: readonly Item[], key: (item: Item) => string): Item[][] => [
-  ...listsBy(items, key).values(),
+  ...Map.groupBy(items, key).values(),
 ];
 
 /** Lets each user, cron, systemd and Ansible take turns. The order within each is kept. */

@@ -5,7 +5,7 @@ import { cached } from '../../log/cached.ts';
 import type { SearchText } from '../../log/catalogue.ts';
 import { type HostAction, readAction, splitActionMessage } from '../../log/hostActivity.ts';
 import type { Span, Stamp } from '../../log/instant.ts';
-import { addTo, listsBy } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
@@ -64,7 +64,7 @@ export async function hostActionsBefore(
     const known = covered.get(host) ?? { from, to };
     covered.set(host, { from: Math.min(from, known.from), to: Math.max(to, known.to) });
   };
-  for (const [indexed, ofLog] of listsBy(blocks, ({ log }) => log)) {
+  for (const [indexed, ofLog] of Map.groupBy(blocks, ({ log }) => log)) {
     const { log, clock } = indexed.dated;
     const origin = originOf(log.uri, snapshot);
     for (const index of ofLog.map((block) => block.index).sort((a, b) => a - b)) {
@@ -85,12 +85,12 @@ export async function hostActionsBefore(
     }
   }
   found.sort((a, b) => a.at - b.at);
-  const byHost = listsBy(
+  const byHost = Map.groupBy(
     found.filter(({ by }) => by !== KERNEL),
     ({ host }) => host,
   );
   return {
-    linksDown: listsBy(
+    linksDown: Map.groupBy(
       found.filter(({ by }) => by === KERNEL),
       ({ host }) => host,
     ),
@@ -113,7 +113,7 @@ async function indexHostLogs(
   );
   const startOf = ({ log, clock }: DatedLog): number =>
     log.compressed?.firstStamp === undefined ? -Infinity : clock.toInstant(log.compressed.firstStamp);
-  const wanted = [...listsBy(all, (dated) => seriesOf(dated, snapshot)).values()].flatMap((files) => {
+  const wanted = [...Map.groupBy(all, (dated) => seriesOf(dated, snapshot)).values()].flatMap((files) => {
     const [latest] = files
       .filter((file) => file.log.compressed && startOf(file) <= end)
       .sort((a, b) => startOf(b) - startOf(a) || 0);
@@ -147,7 +147,7 @@ interface Series extends Span {
 /** Finds the series of each file, by its URI. */
 const seriesOfLogs = (logs: readonly IndexedLog[], snapshot: Snapshot): Map<string, Series> =>
   new Map(
-    [...listsBy(logs, ({ dated }) => seriesOf(dated, snapshot)).values()].flatMap((files) => {
+    [...Map.groupBy(logs, ({ dated }) => seriesOf(dated, snapshot)).values()].flatMap((files) => {
       const { log } = (files[0] as IndexedLog).dated;
       const series = {
         host: originOf(log.uri, snapshot).host,
@@ -165,9 +165,9 @@ function sourcesOf(
   series: ReadonlyMap<string, Series>,
 ): HostActions['sources'] {
   const sources = new Map<string, SourceLog[]>();
-  const seriesByHost = listsBy([...series.values()], ({ host }) => host);
+  const seriesByHost = Map.groupBy([...series.values()], ({ host }) => host);
   for (const [host, actions] of byHost) {
-    const bySeries = listsBy(actions, ({ uri }) => series.get(uri) as Series);
+    const bySeries = Map.groupBy(actions, ({ uri }) => series.get(uri) as Series);
     for (const log of new Set([...bySeries.keys(), ...(seriesByHost.get(host) ?? [])])) {
       const writers = new Set(bySeries.get(log)?.map((action) => (isFromSudo(action) ? 'sudo' : action.by)));
       const shows = new Set<ActionSource>();

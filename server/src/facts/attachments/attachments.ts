@@ -8,7 +8,7 @@ import { folderOwnerOf } from '../../files/genericFolder.ts';
 import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';

@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { attachmentsOf, type RawLine, reportUnassigned } from './attachments.ts';
 import { sectionsByServer } from './metricSections.ts';
@@ -47,7 +46,7 @@ export const serverMetrics = cached(async (cluster: Cluster): Promise<ServerMetr
       );
     return byServer;
   });
-  return [...listsBy(sections, ({ server }) => server)].flatMap(([server, serverSections]) =>
+  return [...Map.groupBy(sections, ({ server }) => server)].flatMap(([server, serverSections]) =>
     server
       ? metricsIn(
           server,

@@ -1,6 +1,5 @@
 import type { ZoneSource } from '../../log/clock.ts';
 import type { Instant } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { formatMoment } from '../../log/zone.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { Cluster } from '../cluster.ts';
@@ -26,7 +25,7 @@ export function zoneOfAnswers({
   );
   const ofGcLogs = gcLogs.flatMap(({ uri }) => clocks.get(uri)?.zone ?? []);
   const zones = [ofServers, ofClients].find(({ length }) => length > 0) ?? ofGcLogs;
-  return [...listsBy(zones, ({ name }) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
+  return [...Map.groupBy(zones, ({ name }) => name).values()].sort((a, b) => b.length - a.length)[0]?.[0];
 }
 
 export const formatAnswerTime = (at: Instant, { ensemble }: Cluster): string =>

@@ -2,7 +2,6 @@
 import { isFromExcerpts } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { ClientLog } from '../../workspace/clients/clientLog.ts';
 import { MAX_REST_MS } from '../../workspace/clocks/skew/correctableStep.ts';
 import { stepsBackIn } from '../../workspace/clocks/stepsBack.ts';
@@ -29,7 +28,7 @@ export async function isAfterStepBack(
 
 /** The times that a client's files show twice, each with the first line after the clock was set back. */
 const stepsBackOfClient = cached(({ events, log }: ClientLog): (Span & { uri: string; line: number })[] =>
-  [...listsBy(isFromExcerpts(log) ? [] : events, ({ uri }) => uri).values()].flatMap((inFile) =>
+  [...Map.groupBy(isFromExcerpts(log) ? [] : events, ({ uri }) => uri).values()].flatMap((inFile) =>
     inFile.flatMap(({ at, uri, line }, index) => {
       const to = inFile[index - 1]?.at ?? at;
       return to - at > STATE_TOLERANCE_MS && to - at <= MAX_REST_MS ? { from: at, to, uri, line } : [];

@@ -2,7 +2,7 @@
 import { t } from '#translate';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, instant, type Span } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { mapConcurrently } from '../../reading/promises.ts';

@@ -3,7 +3,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { BUNDLE_EXTENSION, parseBundleUri } from '../../protocol/documentUris.ts';
 import { type ContainerStatement, labelOn } from '../../zookeeper/docker/statements.ts';
 

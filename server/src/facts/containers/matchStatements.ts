@@ -1,5 +1,5 @@
 // Which statements of Docker are about one container. Its id decides, and else its whole name.
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { type ContainerStatement, isContainerId } from '../../zookeeper/docker/statements.ts';
 
 /** What the log of a container shows about it. */

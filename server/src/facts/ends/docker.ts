@@ -5,7 +5,6 @@ import type { LogFile } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { cached } from '../../log/cached.ts';
 import { type Instant, instant, type Stamp, stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { DAY_MS, MINUTE_MS, ZONE_STEP_MS } from '../../protocol/units.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -149,7 +148,7 @@ async function endsWithoutLog({ ensemble, servers }: Cluster): Promise<EndReport
     ))
       statements.add(statement);
   }
-  return [...listsBy([...statements], ({ name }) => name).values()].flatMap((own) =>
+  return [...Map.groupBy([...statements], ({ name }) => name).values()].flatMap((own) =>
     own.flatMap((statement) => reportOf(statement, own) ?? []),
   );
 }

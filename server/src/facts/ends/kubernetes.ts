@@ -1,6 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import { instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { type Container, eventText, RESTARTED_AT } from '../../zookeeper/kubernetes/output.ts';
 import type { PodName } from '../../zookeeper/kubernetes/podNames.ts';
 import type { RawLine } from '../attachments/attachments.ts';

@@ -4,7 +4,6 @@ import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { parseEndpoint } from '../../log/endpoint.ts';
 import { type Instant, instant, type Interval, shift, stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { ClientLog } from '../../workspace/clients/clientLog.ts';
 import type { ClientEvent } from '../../workspace/clients/clientSessions.ts';
 import type { Ensemble, Member } from '../../workspace/nodes/ensemble.ts';
@@ -78,7 +77,7 @@ export function withSharedEnds(servers: readonly Server[]): Server[] {
     }),
   );
   const moved = new Map<RolePeriod | undefined, Instant>();
-  for (const together of listsBy(quietEnds, ({ silentSince }) => silentSince).values()) {
+  for (const together of Map.groupBy(quietEnds, ({ silentSince }) => silentSince).values()) {
     const at = Math.min(...together.flatMap(({ from, downBy }) => (downBy === from ? from : [])));
     for (const end of together) if (end.from < at && at < (end.downBy ?? at)) moved.set(end, instant(at));
   }

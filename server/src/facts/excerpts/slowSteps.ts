@@ -1,4 +1,3 @@
-import { listsBy } from '../../log/listsBy.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { lineOfRole } from '../evidence.ts';
 import { loggingClassOf } from '../messages/stackTrace.ts';
@@ -80,7 +79,7 @@ export async function slowStepsAt(outage: ServerOutage, cluster: Cluster): Promi
 }
 
 function slowStepsIn(all: readonly ExcerptRecord[]): SlowStep[] {
-  const threads = listsBy(all, ({ fields }) => fields['thread']);
+  const threads = Map.groupBy(all, ({ fields }) => fields['thread']);
   // The threads of the next process have the same names.
   const spansStart = ({ before, after }: SlowStep): boolean =>
     all.some(({ kind, at }) => kind === 'process-started' && before.at < at && at <= after.at);

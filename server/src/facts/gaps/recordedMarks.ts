@@ -4,7 +4,6 @@ import { blockAt } from '../../files/blockCache.ts';
 import { dataFileNumber } from '../../files/captures/captureMembers.ts';
 import { recordingOf, withDataFilesAround } from '../../files/captures/dataFilesAround.ts';
 import { instant, type Span, stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import { bestBlock, blocksWhere } from '../../reading/indexing/findBlocks.ts';
@@ -60,8 +59,8 @@ export async function missingDataFileBefore(
 
 /** Finds the next data file of each backup or folder. It shows whether the samples go on. */
 function dataFilesAfter(near: readonly DatedLog[], all: readonly DatedLog[]): DatedLog[] {
-  const recordings = listsBy(all, ({ log }) => recordingOf(log));
-  return [...listsBy(near, ({ log }) => recordingOf(log))].flatMap(([recording, chosen]) => {
+  const recordings = Map.groupBy(all, ({ log }) => recordingOf(log));
+  return [...Map.groupBy(near, ({ log }) => recordingOf(log))].flatMap(([recording, chosen]) => {
     const lastNumber = Math.max(...chosen.map(numberOf));
     const later = dataFilesOf(recordings.get(recording) ?? []).filter(
       (file) => file.log.size > 0 && numberOf(file) > lastNumber,

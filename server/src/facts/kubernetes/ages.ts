@@ -1,6 +1,6 @@
 // A table has only rounded ages, and does not say when it was printed. The starts of containers bound that.
 import type { Span } from '../../log/instant.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import type { KubernetesEvent } from '../../zookeeper/kubernetes/output.ts';
 import type { Cluster } from '../cluster.ts';
@@ -51,7 +51,7 @@ export function whenPrinted({ events }: KubernetesFile, cluster: Cluster): Span 
       return event.reason === 'Started' && typeof age === 'string' ? { event, age: boundsOfAge(age) } : [];
     })
     .sort((a, b) => a.age.from - b.age.from);
-  const spans = [...listsBy(starts, ({ event }) => `${event.namespace} ${event.name}`).values()]
+  const spans = [...Map.groupBy(starts, ({ event }) => `${event.namespace} ${event.name}`).values()]
     .flatMap(([last]) => {
       const start = last && lastStartOf(last.event, cluster);
       return start

@@ -1,7 +1,7 @@
 // Which pod each server and client runs in. Only a whole name counts, because `zk-1-backup` is not `zk-1`.
 import type { LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { ClientLog } from '../../workspace/clients/clientLog.ts';
 import {
   type Container,
@@ -26,7 +26,7 @@ export const isSamePod = (a: PodName | undefined, b: PodName | undefined): boole
 
 /** All mentions of each pod, by its name. */
 const mentionsIn = cached(({ kubernetes = [] }: Cluster) =>
-  listsBy(
+  Map.groupBy(
     kubernetes.flatMap(({ pods, events }) => [...pods, ...events.filter(({ kind }) => kind === 'pod')]),
     ({ name }) => name,
   ),

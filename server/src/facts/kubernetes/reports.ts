@@ -2,7 +2,6 @@
 import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
 import { instant } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { SECOND_MS } from '../../protocol/units.ts';
 import { endEvents, eventText, type KubernetesEvent } from '../../zookeeper/kubernetes/output.ts';
@@ -52,7 +51,7 @@ function concernsIn(cluster: Cluster): (event: KubernetesEvent) => Report['conce
   const servers = [...serverPodsOf(cluster).values()];
   const clients = (cluster.ensemble.clients ?? []).flatMap((client) => podOfLog(client, cluster) ?? []);
   const nodes = new Set([...servers, ...clients].map((pod) => describedPod(pod, cluster)?.node));
-  const byWorkload = listsBy<PodName, string>([...servers, ...clients], ({ name }) => workloadOf(name));
+  const byWorkload = Map.groupBy<string, PodName>([...servers, ...clients], ({ name }) => workloadOf(name));
   return (event) => {
     if (event.kind === 'node') return nodes.has(event.name) || nodes.has(undefined) ? 'platform' : 'other';
     const candidates =
@@ -120,7 +119,7 @@ export const reportsOf = cached((cluster: Cluster): Report[] => {
       event.message.startsWith('READY ') && describedPod(event, cluster) !== undefined;
     return [...file.events.flatMap((event) => (isBareRow(event) ? [] : occurrencesOf(event))), ...ends];
   });
-  return [...listsBy(all, ({ event }) => event.name).values()]
+  return [...Map.groupBy(all, ({ event }) => event.name).values()]
     .flatMap(withoutCopies)
     .sort((a, b) => a.at - b.at);
 });
@@ -128,7 +127,7 @@ export const reportsOf = cached((cluster: Cluster): Report[] => {
 function withoutCopies(ofObject: readonly Report[]): readonly Report[] {
   if (ofObject.every(({ file }) => file === ofObject[0]?.file)) return ofObject;
   const bestFirst = ofObject.toSorted((a, b) => a.to - a.from - (b.to - b.from) || 0);
-  return [...listsBy(bestFirst, ({ event }) => eventText(event)).values()].flatMap((same) =>
+  return [...Map.groupBy(bestFirst, ({ event }) => eventText(event)).values()].flatMap((same) =>
     same.filter(
       (report) =>
         same.find(
@@ -142,7 +141,7 @@ function withoutCopies(ofObject: readonly Report[]): readonly Report[] {
 }
 
 export const reportsByPod = cached((cluster: Cluster) =>
-  listsBy(reportsOf(cluster), ({ event }) => podNameIn(event)),
+  Map.groupBy(reportsOf(cluster), ({ event }) => podNameIn(event)),
 );
 
 /** Lists the reports about a pod, and about the earlier pods of that name. */

@@ -1,5 +1,5 @@
 // Pairs the ends of connections in excerpts whose time zone is assumed, and wrong by whole or half hours.
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { HOUR_MS } from '../../protocol/units.ts';
 
@@ -35,6 +35,6 @@ export function pairsAcrossTimeZones<End extends Loss>(
       return isSameLearner && fits ? { onLeader, onLearner, shiftMs } : [];
     }),
   );
-  const agreeing = only([...listsBy(pairs, ({ shiftMs }) => shiftMs).values()]) ?? [];
+  const agreeing = only([...Map.groupBy(pairs, ({ shiftMs }) => shiftMs).values()]) ?? [];
   return agreeing.length >= MIN_PAIRS ? agreeing : [];
 }

@@ -1,7 +1,6 @@
 // Pairs the two ends of each connection between a leader and a learner, however much later one of them noticed its loss.
 import { cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
@@ -84,7 +83,7 @@ function setCoincident({ onLeader, onLearner }: Record<'onLeader' | 'onLearner',
 
 function linkInFileOrder(ends: readonly ConnectionEnd[]): void {
   const named = ends.filter(({ learner }) => learner !== undefined);
-  for (const series of listsBy(
+  for (const series of Map.groupBy(
     named,
     ({ side, learner, lines }) => `${side} ${learner} ${lines[0]?.uri}`,
   ).values()) {
@@ -146,7 +145,7 @@ async function startsOf(server: Server, { ensemble }: Cluster): Promise<Starts> 
   return {
     myid: server.myid,
     logStart: roles[0]?.from ?? Infinity,
-    accepted: listsBy(await messagesOf(server, ['learner-connected']), ({ fields }) => fields['address']),
+    accepted: Map.groupBy(await messagesOf(server, ['learner-connected']), ({ fields }) => fields['address']),
     // After a clock was set back, all periods have the time of the step, which identifies none of them.
     periods: asLearner.filter(({ from }, index) => from !== asLearner[index - 1]?.from),
     lost: new Set(),

@@ -3,7 +3,6 @@
 import { cachedAsync } from '../../log/cached.ts';
 import { type Endpoint, formatEndpoint, parseEndpoint } from '../../log/endpoint.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { type Cluster, USUAL_TIMING } from '../cluster.ts';
 import { type ConnectionEnd, connectionEndsOf, type DatedLine, otherEndOf } from './connectionEnds.ts';
@@ -40,7 +39,7 @@ export class ConnectionTable {
   constructor(ends: readonly ConnectionEnd[], timeoutMs: number) {
     this.ends = ends;
     this.#timeoutMs = timeoutMs;
-    this.#bySocket = listsBy(ends, ({ address }) => {
+    this.#bySocket = Map.groupBy(ends, ({ address }) => {
       const socket = parseSocket(address);
       return socket && formatEndpoint(socket);
     });

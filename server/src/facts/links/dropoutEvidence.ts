@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import { listsBy } from '../../log/listsBy.ts';
 import type { ServerName } from '../../protocol/incidents.ts';
 import type { Evidence } from '../evidence.ts';
 import { serverName } from '../names.ts';
@@ -20,7 +19,7 @@ export interface DropoutEvidence extends Evidence {
 export function dropoutEvidence(dropouts: readonly Dropout[]): DropoutEvidence[] {
   const perDropout = dropouts.length > 2 ? 1 : 2;
   // If there are very many, each learner's first dropout is enough.
-  const firsts = [...listsBy(dropouts, ({ myid }) => myid).values()].flatMap((serverDropouts) =>
+  const firsts = [...Map.groupBy(dropouts, ({ myid }) => myid).values()].flatMap((serverDropouts) =>
     serverDropouts.slice(0, 1),
   );
   const selectedLines = (dropouts.length > MAX_LINES && firsts.length > 1 ? firsts : dropouts)

@@ -1,6 +1,6 @@
 import { firstIndexWhere } from '../../log/bisect.ts';
 import type { Instant } from '../../log/instant.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { Server } from '../cluster.ts';
 import { isLocalhost, type LinkLine } from './linkLines.ts';
 
@@ -50,7 +50,7 @@ export function findDropouts(
   const onLearners = learnerDropouts(lines.filter(({ side }) => side === 'learner'));
   identifyByCoincidence(onLeader, onLearners);
   const merged = new Set<Dropout>();
-  const linesByLog = listsBy(lines, ({ uri }) => uri);
+  const linesByLog = Map.groupBy(lines, ({ uri }) => uri);
   const isPair = (leader: Dropout, learner: Dropout): boolean =>
     mayBeSame(leader, learner, timeoutMs) ||
     leader.leaderLines.some(

@@ -1,5 +1,5 @@
 import type { Instant } from '../../log/instant.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { LinkEvent } from '../../log/server.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
@@ -75,7 +75,7 @@ export async function readLinkLines(logs: readonly DatedLog[], ensemble: Ensembl
       ensemble,
     ),
   );
-  const copies = listsBy(
+  const copies = Map.groupBy(
     lines,
     ({ at, side, kind, address, learner, node }) =>
       `${at} ${side} ${kind} ${address ?? ''} ${learner ?? (address === undefined ? node : '') ?? ''}`,
@@ -104,7 +104,7 @@ function learnerLookup(
     ({ learner, host }) => learner !== undefined && host !== undefined && !isLocalhost(host),
   );
   const idsByHost = new Map(
-    [...listsBy(linesWithIdAndHost, ({ host }) => host)].map(([host, hostLines]) => [
+    [...Map.groupBy(linesWithIdAndHost, ({ host }) => host)].map(([host, hostLines]) => [
       host,
       [...new Set(hostLines.map(({ learner }) => learner))],
     ]),

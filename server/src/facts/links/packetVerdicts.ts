@@ -2,7 +2,6 @@
 import { t } from '#translate';
 import { cachedByKey } from '../../log/cached.ts';
 import { instant, type Interval, lengthOf, overlapMs, shift, type Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { isQuorumPort, portOf } from '../../log/ports.ts';
 import { type Silence, SilenceFinder } from '../../log/silenceFinder.ts';
 import type { PacketVerdict } from '../../protocol/correlation.ts';
@@ -66,7 +65,7 @@ export async function packetVerdicts(
   const all = silencesByCapture.flat().sort((a, b) => b.to - b.last.at - (a.to - a.last.at));
   const awaited = all.filter(({ isAwaited }) => isAwaited);
   const verdicts: PacketVerdict[] = [];
-  for (const own of listsBy(awaited, ({ silent, other }) => [silent, other].sort().join(' ')).values()) {
+  for (const own of Map.groupBy(awaited, ({ silent, other }) => [silent, other].sort().join(' ')).values()) {
     const [longest] = own as [FoundSilence];
     const silences = own.filter((silence) => isSimultaneous(silence, longest));
     const freeze = await freezeVerdict(silences, all, servers);

@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Ensemble } from '../../workspace/nodes/ensemble.ts';
 import type { Cluster, Server } from '../cluster.ts';
@@ -27,7 +26,7 @@ export function splitOffPortProbes(
   { ensemble, servers, size }: Cluster,
 ): { dropouts: Dropout[]; notes: string[] } {
   const unidentified = dropouts.filter((dropout) => dropout.myid === undefined && isOnlyClosed(dropout));
-  const byHost = listsBy(unidentified, (dropout) => addressLineOf(dropout)?.host ?? '');
+  const byHost = Map.groupBy(unidentified, (dropout) => addressLineOf(dropout)?.host ?? '');
   // A follower behind NAT has an unknown address too, but its own log would show the lost connection.
   const knowsAllServers =
     knowsAllHosts(ensemble) && servers.filter(({ logs }) => logs.length > 0).length >= size;
@@ -72,7 +71,7 @@ const isOnlyClosed = ({ leaderLines, learnerLines }: Dropout): boolean =>
  * time. A leader is not its own learner. If all came from that host, the servers may share it.
  */
 function unprovenDropouts(dropouts: readonly Dropout[], ensemble: Ensemble): Dropout[] {
-  const byLog = listsBy(dropouts.filter(isOnlyClosed), ({ leaderLines }) => leaderLines[0]?.uri ?? '');
+  const byLog = Map.groupBy(dropouts.filter(isOnlyClosed), ({ leaderLines }) => leaderLines[0]?.uri ?? '');
   return [...byLog].flatMap(([uri, closed]) => {
     const leader = ensemble.memberOf(uri)?.node.myid;
     const own = closed.filter(({ myid }) => myid !== undefined && myid === leader);
@@ -127,7 +126,7 @@ export function withoutPortProbes(
     const host = hostIn(address);
     return host === undefined || isLocalhost(host) || addresses.serverAt(address) ? undefined : host;
   };
-  const byHost = listsBy(
+  const byHost = Map.groupBy(
     troubles.filter(({ category }) => category === 'learner-hung-up'),
     unknownHostOf,
   );

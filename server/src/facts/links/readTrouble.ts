@@ -3,7 +3,6 @@ import { recordingOf, withDataFilesAround } from '../../files/captures/dataFiles
 import { readingProblem } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant, Interval } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { portPattern } from '../../log/ports.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
@@ -74,7 +73,7 @@ export async function readTrouble(
   );
   const near = await withDataFilesAround(candidates, span, control);
   const results: SpanTrouble[] = [];
-  for (const files of listsBy(near, ({ log }) => recordingOf(log)).values()) {
+  for (const files of Map.groupBy(near, ({ log }) => recordingOf(log)).values()) {
     const { log, clock } = files[0] as DatedLog;
     const states = files.map((file) => file.log.fingerprint);
     const key = [connection.key, span.from, span.to, clock.toStamp(span.from), ...states].join(' ');

@@ -3,7 +3,6 @@ import { t } from '#translate';
 import { largeCapturesAmong } from '../../files/captures/largeCaptures.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster } from '../cluster.ts';
@@ -63,7 +62,7 @@ function withSpans(captures: readonly DatedLog[]): RotatedCapture[] {
     const nameAt = file.lastIndexOf('/');
     return file.slice(0, nameAt) + file.slice(nameAt).replaceAll(/\d+/g, '');
   };
-  return [...listsBy(captures, seriesOf).values()].flatMap((series) => {
+  return [...Map.groupBy(captures, seriesOf).values()].flatMap((series) => {
     const starts = series.map(startOf);
     return series.map((capture) => {
       const from = startOf(capture);

@@ -1,6 +1,5 @@
 import { cached } from '../../log/cached.ts';
 import { overlapMs } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type Cluster, type Server, type ServerPause, USUAL_TIMING, WITHOUT_LOGS } from '../cluster.ts';
 import type { ServerOutage } from '../state/outages/outages.ts';
@@ -36,7 +35,7 @@ function gcOnlyServers(cluster: Cluster): Server[] {
 function unassignedJvms({ ensemble, logs, omissions }: Cluster): Server[] {
   const uris = new Set(ensemble.roster.unassignedLogs.map(({ uri }) => uri));
   const unassigned = logs.filter(({ log }) => log.dialect.hasPauses && uris.has(log.uri));
-  const byWriter = listsBy(
+  const byWriter = Map.groupBy(
     unassigned,
     ({ log, node }) => log.placeholderName ?? node ?? log.uri.slice(log.uri.lastIndexOf('/') + 1),
   );

@@ -1,5 +1,4 @@
 import { type Interval, lengthOf } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Cluster, Server } from '../cluster.ts';
@@ -35,7 +34,7 @@ export async function didHostKeepRunning(server: Server, span: Interval, cluster
   const samples = logs.filter(({ log }) => log.dialect.connections?.fields);
   const witnesses = [...samples, ...otherLogs].filter(isOfHost).filter(hasKnownZone);
   const maxSilenceMs = Math.min(MAX_SILENCE_MS, lengthOf(span) / 2);
-  for (const files of listsBy(witnesses, ({ log }) => log.recognition.format.id).values()) {
+  for (const files of Map.groupBy(witnesses, ({ log }) => log.recognition.format.id).values()) {
     // An unreadable file is reported elsewhere.
     const marks = await marksAround(files, span).catch(() => []);
     if (marks.length > 0 && !findSourceGap(marks, span, maxSilenceMs)) return true;

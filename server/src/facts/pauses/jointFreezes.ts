@@ -1,7 +1,6 @@
 import { t } from '#translate';
 import { countBelow } from '../../log/bisect.ts';
 import { instant, type Interval, shift } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { RESUME_MS } from '../../log/tolerances.ts';
 import type { Yielder } from '../../reading/yielder.ts';
 import { isServing, periodAt, type Server, type ServerPause, troublesBetween } from '../cluster.ts';
@@ -131,7 +130,7 @@ const AT_ONCE_MS = 100;
 async function hasBacklog({ server, to }: SilentServer): Promise<boolean> {
   const polls = await messagesOf(server, ['four-letter-word'], { from: to, to: shift(to, RESUME_MS) });
   const commands = polls.filter(({ fields }) => 'command' in fields);
-  return [...listsBy(commands, ({ text }) => text.replace(/:\d{1,5}$/, '')).values()].some((same) =>
+  return [...Map.groupBy(commands, ({ text }) => text.replace(/:\d{1,5}$/, '')).values()].some((same) =>
     same.some(({ at }, index) => {
       const previous = same[index - 1];
       return previous !== undefined && at - previous.at < AT_ONCE_MS;

@@ -2,7 +2,6 @@
 import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
 import { lengthOf, shift } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { portOf } from '../../log/ports.ts';
 import { PAUSE_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
@@ -66,7 +65,7 @@ const findUnreadClient = cached(
       cluster.omissions,
     );
     const clients = [
-      ...listsBy(
+      ...Map.groupBy(
         all.filter(({ end }) => end),
         ({ peer }) => peer,
       ).values(),

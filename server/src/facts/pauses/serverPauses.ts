@@ -12,7 +12,6 @@ import {
   type Span,
   stamp,
 } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import { type Cluster, periodAt, type Server, type ServerPause } from '../cluster.ts';
 import { serverName } from '../names.ts';
@@ -64,7 +63,7 @@ export async function serverPausesIn(
   const all = [...candidates.map(withOtherLogs), ...joint];
   await yielder.yieldIfDue();
   const pauses: ServerPause[] = [];
-  for (const pause of [...listsBy(all, ({ server }) => server.node).values()].flatMap(distinctPauses)) {
+  for (const pause of [...Map.groupBy(all, ({ server }) => server.node).values()].flatMap(distinctPauses)) {
     const checked = pause.location ? pause : await checkInferredFreeze(pause, cluster);
     if (checked) pauses.push(checked);
   }

@@ -1,4 +1,4 @@
-import { addTo, listsBy } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -55,7 +55,9 @@ export async function comparedMessages(
   let count = 0;
   const counting = { select, varyingKind: 'ping-timed', onUnreadable, signal };
   for await (const ofHost of messagesBefore(logs, comparedWindows(comparison), counting, skipped))
-    for (const [identity, same] of listsBy(ofHost.filter(isSelected), ({ message }) => identityOf(message))) {
+    for (const [identity, same] of Map.groupBy(ofHost.filter(isSelected), ({ message }) =>
+      identityOf(message),
+    )) {
       const message = joinParts(same);
       if (!isCandidate(message) || candidates.get(identity)?.some((other) => areSameRuns(message, other)))
         continue;

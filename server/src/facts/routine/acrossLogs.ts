@@ -2,7 +2,6 @@ import { hostPrefix } from '../../log/syslogHeader.ts';
 import { withoutHeader } from '../../protocol/messageHeader.ts';
 import type { LoggedMessage, LogMessages } from './logMessages.ts';
 import { cached } from '../../log/cached.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { reportsChange } from '../../log/templates/families.ts';
 import { keyOf, Shape } from '../../log/templates/shape.ts';
 
@@ -25,11 +24,11 @@ export const wordingOf = cached((message: LoggedMessage): number | string => {
 /** Builds the function that says how often a message comes. What is common on one host is not rare on another. */
 export function burstsAcross(logs: readonly LogMessages[]): (message: LoggedMessage) => number {
   const bursts = new Map<number, number>();
-  for (const [identity, same] of listsBy(
+  for (const [identity, same] of Map.groupBy(
     logs.flatMap(({ messages }) => messages),
     identityOf,
   )) {
-    const wordings = [...listsBy(same, wordingOf).values()];
+    const wordings = [...Map.groupBy(same, wordingOf).values()];
     bursts.set(
       identity,
       wordings.reduce(

@@ -4,7 +4,6 @@ import { warningsWithin } from '../../files/warningsWithin.ts';
 import { countBelow } from '../../log/bisect.ts';
 import { boundToStamp } from '../../log/clock.ts';
 import { type Span, stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { PERIOD_BUDGET, TableBuilder } from '../../log/templates/table.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
@@ -249,10 +248,10 @@ async function unlessUnreadable<Result>(
 
 /** Groups the blocks that are within `maxBlocks` of each other in one log. The nearest run comes first. */
 function runsOf({ blocks }: LogPart, maxBlocks: number): PartBlock[][] {
-  return [...listsBy(blocks, ({ log }) => log).values()]
+  return [...Map.groupBy(blocks, ({ log }) => log).values()]
     .flatMap((ofLog) => {
       const last = ofLog.reduce((highest, { index }) => Math.max(highest, index), 0);
-      return [...listsBy(ofLog, ({ index }) => Math.floor((last - index) / maxBlocks)).values()];
+      return [...Map.groupBy(ofLog, ({ index }) => Math.floor((last - index) / maxBlocks)).values()];
     })
     .sort(([a], [b]) => (a?.backMs ?? 0) - (b?.backMs ?? 0));
 }

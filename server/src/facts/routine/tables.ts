@@ -6,7 +6,6 @@ import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import type { Instant, Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
 import type { Period } from '../../log/templates/periods.ts';
 import { BURST_MS, type Template, type TemplateTable } from '../../log/templates/table.ts';
@@ -233,7 +232,7 @@ export async function* messagesBefore(
     bytesLeft -= (part?.bytes ?? 0) * share;
     if (part ?? countedTable(dated.log)) planned.push({ log, part });
   }
-  for (const ofHost of listsBy(planned, ({ log }) => log.dated.node).values())
+  for (const ofHost of Map.groupBy(planned, ({ log }) => log.dated.node).values())
     yield (await mapConcurrently(ofHost, 1, (log) => timedMessages(log, counting, skipped))).flat();
 }
 

@@ -1,5 +1,4 @@
 import { cached } from '../../log/cached.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { ClientEvent, ClientLog } from './clientLogs.ts';
 import type { Disruption } from './disruption.ts';
 
@@ -16,7 +15,7 @@ export interface FailedAttempt extends ClientEvent {
 const predecessorsIn = cached(
   ({ events }: ClientLog): Map<string, Map<number, ClientEvent | undefined>> =>
     new Map(
-      [...listsBy(events, ({ uri }) => uri)].map(([uri, inFile]) => [
+      [...Map.groupBy(events, ({ uri }) => uri)].map(([uri, inFile]) => [
         uri,
         new Map(inFile.map(({ line }, index) => [line, inFile[index - 1]])),
       ]),

@@ -1,6 +1,6 @@
 // Finds what all sessions of a burst of expiries have in common.
 import { shift } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { readSessionId } from '../../zookeeper/ids.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { splitAddress } from './attempts.ts';

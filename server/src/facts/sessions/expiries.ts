@@ -1,5 +1,4 @@
 import { instant, type Instant, type Interval, shift } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LogRecord } from '../../log/record.ts';
 import { parseSessionId } from '../../zookeeper/ids.ts';
 import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
@@ -103,7 +102,9 @@ const MERGED_MS = 1_000;
 
 /** Counts the sessions that a later leader expired again, because the process of the first one ended too soon. */
 async function countRepeats(expiries: readonly LoggedExpiries[]): Promise<number> {
-  const terms = [...listsBy(expiries, ({ server, trouble }) => periodBegunBy(server, trouble.at)).values()];
+  const terms = [
+    ...Map.groupBy(expiries, ({ server, trouble }) => periodBegunBy(server, trouble.at)).values(),
+  ];
   if (terms.length < 2) return 0;
   const ids: bigint[] = [];
   for (const term of terms) {

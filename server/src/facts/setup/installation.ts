@@ -2,7 +2,7 @@ import type { MountedClaim } from '../../zookeeper/kubernetes/output.ts';
 import type { Version } from '../../zookeeper/version.ts';
 import { isServerUnit } from '../ends/endReport.ts';
 import { plainText } from '../../log/copiedText.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 import { notedVersion, versionIn } from '../../workspace/notedChanges.ts';
 import { attachmentsOf } from '../attachments/attachments.ts';

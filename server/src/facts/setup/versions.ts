@@ -1,6 +1,6 @@
 import { parseVersion, type Version } from '../../zookeeper/version.ts';
 import type { Instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import { isVersion, lastFullBanner, runAt } from './banners.ts';
 

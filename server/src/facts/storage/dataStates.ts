@@ -1,7 +1,6 @@
 import { recordOnLine } from '../../files/blockCache.ts';
 import { cached } from '../../log/cached.ts';
 import { isBelow } from '../../log/compareKnown.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { RolePeriod } from '../../workspace/nodes/roles.ts';
 import { statesFailure } from '../../zookeeper/exceptions/failure.ts';
@@ -114,7 +113,7 @@ function hasMissedRestart(server: Server, servedUntil: number | undefined, { ser
   const runs = servers
     .filter((other) => other.node !== server.node && other.logs.length > 0 && isVoter(other))
     .flatMap((other) => [
-      ...listsBy(other.periods.filter(isServing), ({ from }) => lastPeriod(other, 'starting', from)),
+      ...Map.groupBy(other.periods.filter(isServing), ({ from }) => lastPeriod(other, 'starting', from)),
     ])
     .map(([start, periods]) => ({ start, from: periods[0]?.from ?? 0, to: periods.at(-1)?.to ?? 0 }))
     .sort((a, b) => a.from - b.from);

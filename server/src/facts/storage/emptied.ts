@@ -2,7 +2,6 @@ import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
 import { isBelow } from '../../log/compareKnown.ts';
 import { type Instant, instant, type Interval } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { readZxid } from '../../zookeeper/ids.ts';
 import type { Cluster } from '../cluster.ts';
 import { endsInKubernetes } from '../ends/kubernetes.ts';
@@ -150,7 +149,7 @@ async function findByRefusals({ servers, voters }: Cluster): Promise<Emptied | u
   )
     .flat()
     .sort((a, b) => a.at - b.at);
-  const stuck = [...listsBy(refusals, ({ fields }) => fields['clientZxid']).values()].filter(
+  const stuck = [...Map.groupBy(refusals, ({ fields }) => fields['clientZxid']).values()].filter(
     (series) => outlastsLag(series) && reasonForRefusals(series) !== 'new-epoch',
   );
   if (stuck.length === 0) return undefined;

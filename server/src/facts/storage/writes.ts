@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { searchLog } from '../../files/searchLog.ts';
 import { type Instant, type Interval, shift, type Span } from '../../log/instant.ts';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { Highlight, Writer } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';

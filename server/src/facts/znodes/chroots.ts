@@ -1,5 +1,5 @@
 import type { DataCopy } from '../../files/znodes/dataCopy.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { ClientLog } from '../sessions/clientLogs.ts';
 import { pickFromSnapshots } from './collectedData.ts';
 import { eachOperationOf, type TransactionHistory } from './transactionHistory.ts';

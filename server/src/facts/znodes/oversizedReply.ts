@@ -1,5 +1,5 @@
 import type { Instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { Subtree } from '../../protocol/znodes.ts';
 import type { Cluster } from '../cluster.ts';
 import { collectedData, instantInData } from './collectedData.ts';

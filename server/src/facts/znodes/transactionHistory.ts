@@ -2,7 +2,6 @@ import { t } from '#translate';
 import { formatSessionId, parseZxid } from '../../zookeeper/ids.ts';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -51,7 +50,7 @@ export async function chooseHistory(all: readonly DatedLog[], maxBytes: number):
   const logs = all.filter(({ log }) => log.decoded?.transactions);
   let best = await newestWithin(logs, maxBytes);
   if (!best.isPartial)
-    for (const inFolder of listsBy(logs, folderOf).values()) {
+    for (const inFolder of Map.groupBy(logs, folderOf).values()) {
       const history = await newestWithin(inFolder, maxBytes);
       if (history.bytes > best.bytes) best = history;
     }

@@ -9,7 +9,6 @@ import { cached, cachedAsync } from '../../log/cached.ts';
 import { plainText } from '../../log/copiedText.ts';
 import { isDecodedFormat } from '../../log/decodedFormats.ts';
 import type { Dialect } from '../../log/format.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { type LogRecord, weightOf } from '../../log/record.ts';
 import { FILTER_LEVELS, isSearch, type LogFilter, type TextPattern } from '../../protocol/merged.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -145,7 +144,7 @@ export class RecordFilter {
       ),
     );
     this.#pinned = new Map(
-      [...listsBy(pinned, ({ uri }) => uri)].map(([uri, lines]) => [
+      [...Map.groupBy(pinned, ({ uri }) => uri)].map(([uri, lines]) => [
         uri,
         new Set(lines.map(({ line }) => line)),
       ]),

@@ -4,7 +4,7 @@ import { isFromOtherProgram, type LogFile, readingProblem } from '../../files/lo
 import { cached } from '../../log/cached.ts';
 import { clockErrorNotes } from '../../log/clock.ts';
 import type { Span } from '../../log/instant.ts';
-import { addTo, listsBy, only } from '../../log/listsBy.ts';
+import { addTo, only } from '../../log/lists.ts';
 import { isZoneMissing, zoneLabel } from '../../protocol/zoneTexts.ts';
 import { type TimeIndex, timeIndexOf } from '../../reading/indexing/timeIndex.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -72,7 +72,7 @@ export async function mergeSources(
   const assumed = logs.filter(
     ({ log, clock }) => isZoneMissing(clock.zone) && !clock.doubt && log.dialect.timeBase === 'local',
   );
-  for (const [zone, inZone] of listsBy(assumed, ({ clock }) => zoneLabel(clock.zone.name))) {
+  for (const [zone, inZone] of Map.groupBy(assumed, ({ clock }) => zoneLabel(clock.zone.name))) {
     const single = only(inZone);
     notes.push(
       single

@@ -5,7 +5,6 @@ import { knownLines, omittedLinesNotes } from '../../files/knownLines.ts';
 import { mostCommonZone } from '../../findings/clusterHistory.ts';
 import { incidents } from '../../findings/list/incidents.ts';
 import { wrapperOf } from '../../formats/detect.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { maskSecretsExcept } from '../../log/secrets.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { markedQuote, markLogText, toAssistantRows } from '../../output/assistant.ts';
@@ -134,7 +133,7 @@ function byPriority(lines: readonly string[], wanted: readonly number[], kinds: 
   const listed = new Set(kinds.map(shapeOf));
   const oneOfEach = (pattern: RegExp): number[] =>
     [
-      ...listsBy(
+      ...Map.groupBy(
         lastFirst.filter((at) => pattern.test(lines[at] ?? '')),
         shapeOf,
       ),

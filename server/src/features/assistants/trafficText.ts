@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import { serverName } from '../../facts/names.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
 import type { OutputStyle } from '../../output/incidentBlocks.ts';
 import type { Traffic, TrafficFigure, WithTraffic } from '../../protocol/traffic.ts';
@@ -22,7 +21,7 @@ export function trafficFigureRows({ traffic = [] }: WithTraffic = {}, { nameOf }
 }
 
 function directionText({ from, to, words, figures }: Traffic, nameOf: OutputStyle['nameOf']): string {
-  const rows = [...listsBy(figures, ({ of, uri }) => `${of} ${uri}`).values()].map((own) => {
+  const rows = [...Map.groupBy(figures, ({ of, uri }) => `${of} ${uri}`).values()].map((own) => {
     const [{ of, uri }] = own as [TrafficFigure];
     const { node, myid } = of === 'sender' ? from : to;
     return `    ${serverName({ node, myid })} · ${nameOf(uri)} · ${own.map(figureText).join(', ')}`;

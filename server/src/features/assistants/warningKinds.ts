@@ -7,7 +7,6 @@ import { reportsTrouble } from '../../facts/routine/routine.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { readLines, recordOnLine } from '../../files/blockCache.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { isWarning } from '../../log/record.ts';
 import { splitSyslogMessage } from '../../log/syslogHeader.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
@@ -78,7 +77,7 @@ export async function warningKindsAround(
   const { logs } = await countLogsBefore(end, snapshot, control);
   const warnings = logs.flatMap(({ messages }) => messages).filter(isWarningOrError);
   const distanceOf = ({ from, to }: Occurrence): number => Math.max(0, from - at, at - to);
-  const kinds = [...listsBy(warnings, identityOf).values()].flatMap((same): Kind[] => {
+  const kinds = [...Map.groupBy(warnings, identityOf).values()].flatMap((same): Kind[] => {
     const occurrences = same
       .flatMap((message) => message.occurrences)
       .filter(({ from }) => from <= end)

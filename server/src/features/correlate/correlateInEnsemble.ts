@@ -8,7 +8,7 @@ import { withMembers, withoutOtherEnsembles, withRolesFrom } from '../../correla
 import { disruptionOfLine, withDisruption } from '../../findings/clients/lineDisruption.ts';
 import { withOmissions } from '../../findings/list/omissions.ts';
 import { findIncidents, incidentsIfReady } from '../../incidents/incidents.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { CorrelateOptions, Correlation } from '../../protocol/correlation.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';

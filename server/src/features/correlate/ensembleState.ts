@@ -12,7 +12,7 @@ import { majorityWriteIn } from '../../facts/storage/writes.ts';
 import { keptQuorumText } from '../../incidents/impactTexts.ts';
 import { witnessSentences } from '../../incidents/witnessTexts.ts';
 import { instant, type Span } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { FileLocation } from '../../log/server.ts';
 import type { Correlation, EnsembleState } from '../../protocol/correlation.ts';
 import type { FindingAtLine } from '../../protocol/incidents.ts';

@@ -6,7 +6,6 @@ import { formatNameList } from '../../facts/names.ts';
 import { isFromTerminal } from '../../facts/routine/routine.ts';
 import { shortMessage } from '../../facts/routine/shortMessage.ts';
 import { lineOfAction } from '../../findings/verdict/precedingActions.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Cell, OutputBlock } from '../../output/blocks.ts';
 import { locationText, type OutputStyle } from '../../output/incidentBlocks.ts';
 import {
@@ -46,7 +45,7 @@ export async function hostChangesAround(
     .filter((run) => run.at <= at + AFTER_MS && isFromTerminal(run.message) && onlyReads(run)).length;
   const ofHosts = all.slice(0, MAX_ROWS).map((runs, rank): HostChange => {
     const [{ at: instant, by, what, message }] = runs;
-    const onEachHost = [...listsBy(runs, ({ host }) => host).values()].flatMap((own) => own.slice(0, 1));
+    const onEachHost = [...Map.groupBy(runs, ({ host }) => host).values()].flatMap((own) => own.slice(0, 1));
     const hosts = onEachHost.map(({ hostName }) => hostName).sort();
     return {
       instant,

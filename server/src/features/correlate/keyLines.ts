@@ -7,7 +7,6 @@ import { isHeavyWriter, writerHighlight } from '../../facts/storage/writes.ts';
 import { fileOf } from '../../files/partAt.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Correlation, KeyLine } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { isSameLine } from '../../protocol/lineLocation.ts';
@@ -108,7 +107,7 @@ function deduplicate(candidates: readonly KeyLineCandidate[]): KeyLineCandidate[
  */
 function notablePauses({ pauses, at }: KeyLineContext): ServerPause[] {
   const logged = pauses.filter((pause) => pause.location);
-  return [...listsBy(logged, ({ server }) => server.node).values()].flatMap(
+  return [...Map.groupBy(logged, ({ server }) => server.node).values()].flatMap(
     (pauses) =>
       pauses.find(({ from, to }) => from <= at && at <= to) ??
       pauses.find(({ from, to }) => to - from >= LONG_PAUSE_MS) ??

@@ -5,8 +5,6 @@ import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { isLog } from '../../files/logFile.ts';
 import { isDecodedFormat } from '../../log/decodedFormats.ts';
 import { instant } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
-import { merged } from '../../log/merged.ts';
 import type { Correlation, Hit, LogHits, Mark } from '../../protocol/correlation.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { coversMoment } from '../../protocol/marks.ts';
@@ -60,11 +58,11 @@ export async function withMarks(
       covered,
       copied,
       ofConnection,
-      byLog: listsBy(wanted, ({ uri }) => uri),
+      byLog: Map.groupBy(wanted, ({ uri }) => uri),
     };
     return mapConcurrently(some, 1, async (log) => {
       const marked = await withoutMisleading(await markOf(log, context), log, context);
-      return marked ? merged(log, { marked }) : log;
+      return marked ? { ...log, marked } : log;
     });
   };
   // In the list, a line that two logs have is marked in one of them.
@@ -113,8 +111,7 @@ async function markOf(log: LogHits, context: MarkContext): Promise<Mark | undefi
     sessionMark(log, context.answer) ??
     related ??
     addressMark(log, context.ofConnection) ??
-    warningMark(log) ??
-    merged(nearest, { rule: 'nearest' })
+    warningMark(log) ?? { ...nearest, rule: 'nearest' }
   );
 }
 
@@ -127,13 +124,13 @@ async function socketMark(
   const found = followed && (await lineOfConnection(log, followed, cause, snapshot));
   const hit =
     found?.uri === log.uri && (await hitOnLine(log, found.line, answer, snapshot).catch(() => undefined));
-  return hit ? merged(hit, { rule: 'connection' }) : undefined;
+  return hit ? { ...hit, rule: 'connection' } : undefined;
 }
 
 /** Marks a record in the window that names the pivot's socket, such as a server's line about a client. */
 function addressMark({ hits }: LogHits, { followed }: OfConnection): Mark | undefined {
   const hit = followed && nearestOf(hits.filter((other) => namesSocket(other, followed)));
-  return hit && merged(hit, { rule: 'connection' });
+  return hit && { ...hit, rule: 'connection' };
 }
 
 /** Moves a mark off a line that only looks like the other end. */
@@ -147,12 +144,12 @@ async function withoutMisleading(
   if (line === mark.line) return mark;
   const hit =
     line === undefined ? undefined : await hitOnLine(log, line, answer, snapshot).catch(() => undefined);
-  return hit && merged(hit, { rule: 'nearest' });
+  return hit && { ...hit, rule: 'nearest' };
 }
 
 function warningMark({ hits }: LogHits): Mark | undefined {
   const warning = nearestOf(hits.filter(isWarning));
-  return warning && merged(warning, { rule: 'warning' });
+  return warning && { ...warning, rule: 'warning' };
 }
 
 const isWarning = ({ level }: Hit): boolean => isWarningOrError(level);
@@ -166,7 +163,7 @@ function sessionMark({ hits }: LogHits, { pivot }: Correlation): Mark | undefine
   if (!id) return undefined;
   const naming = hits.filter(({ text }) => text.split(/\W/).includes(formatSessionId(id)));
   const hit = nearestOf(naming.filter(isWarning)) ?? nearestOf(naming);
-  return hit && merged(hit, { rule: 'session' });
+  return hit && { ...hit, rule: 'session' };
 }
 
 /** Marks the best of the lines that a log is known to have. One that is still being read has no line numbers. */

@@ -18,7 +18,7 @@ import { recordOnLine } from '../../files/blockCache.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { isLog } from '../../files/logFile.ts';
 import { instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { isWarning, type LogRecord } from '../../log/record.ts';
 import { ELECTION_RETRY_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { Mark, PivotHit } from '../../protocol/correlation.ts';

@@ -15,7 +15,6 @@ import {
 import { lineOfReport } from '../../findings/verdict/precedingReports.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { HostChange } from '../../protocol/hostChanges.ts';
 import type { LineLocation } from '../../protocol/incidents.ts';
 import { truncatedToWidth } from '../../protocol/truncated.ts';
@@ -47,8 +46,11 @@ async function clustersWithReports(snapshot: Snapshot, control?: TaskControl): P
 /** Groups equal reports about one workload, nearest first. Reasons take turns, so that none crowds out the rest. */
 function nearestGroups(reports: readonly Report[], at: number): Report[][] {
   const nearestFirst = reports.toSorted((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at));
-  const groups = listsBy(nearestFirst, ({ event }) => `${workloadIn(event)} ${eventText(event)}`).values();
-  return [...listsBy(groups, ([first]) => `${first?.concerns} ${first?.event.reason}`).values()]
+  const groups = Map.groupBy(
+    nearestFirst,
+    ({ event }) => `${workloadIn(event)} ${eventText(event)}`,
+  ).values();
+  return [...Map.groupBy(groups, ([first]) => `${first?.concerns} ${first?.event.reason}`).values()]
     .flatMap((same) => same.map((group, turn) => ({ group, turn })))
     .sort((a, b) => a.turn - b.turn)
     .map(({ group }) => group);
@@ -56,7 +58,7 @@ function nearestGroups(reports: readonly Report[], at: number): Report[][] {
 
 function rowOf(group: readonly Report[], mask: Masker): HostChange {
   const [nearest] = group as [Report];
-  const ofEach = [...listsBy(group, objectOf).values()].flatMap((own) => own.slice(0, 1));
+  const ofEach = [...Map.groupBy(group, objectOf).values()].flatMap((own) => own.slice(0, 1));
   const hosts = ofEach.map(objectOf).sort();
   return {
     instant: nearest.at,

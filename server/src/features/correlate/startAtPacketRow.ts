@@ -10,7 +10,7 @@ import { readNotes } from '../../files/notes.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { endpointsIn, isSameEndpoint } from '../../log/endpoint.ts';
 import { instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { CorrelateParams } from '../../protocol/correlation.ts';
 import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';

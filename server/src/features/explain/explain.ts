@@ -40,7 +40,7 @@ export async function explain(
 ): Promise<Page> {
   const snapshot = await snapshotOfText(source, text, settings);
   const title = source === 'selection' ? t('What the selection shows') : t('What the clipboard shows');
-  const answer = await incidents(snapshot, { isBrief: true }, control);
+  const answer = await incidents(snapshot, { isBrief: true, isLocal: true }, control);
   const ensemble = await snapshot.ensemble(control.signal);
   if (!hasKnownLines(answer, snapshot)) {
     const cause = specificRefusalOf({ name: '', lines: text.split('\n', MAX_EXAMINED_LINES) });

@@ -7,7 +7,6 @@ import {
   type SocketEvent,
 } from '../../correlation/connections/socketEvents.ts';
 import { formatEndpoint } from '../../log/endpoint.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { ConnectionDetails } from './queryConnection.ts';
 
 /** One direction of a connection. */
@@ -35,7 +34,7 @@ export function waysOf({ end, connections, captures, until }: ConnectionDetails)
   const own = formatEndpoint(end);
   const otherOf = ({ from, to }: Pick<Way, 'from' | 'to'>): string => (from === own ? to : from);
   const sidesByPeer = new Map(connections.map(({ sides }) => [formatEndpoint(sides[1].local), sides]));
-  const sendersByPeer = listsBy(
+  const sendersByPeer = Map.groupBy(
     captures.flatMap(({ log, node, senders }) =>
       senders.map((sender) => ({ ...sender, host: node ?? log.uri })),
     ),
@@ -46,7 +45,7 @@ export function waysOf({ end, connections, captures, until }: ConnectionDetails)
       (sender) => sender.from === from,
     );
     const recordings = [
-      ...[...listsBy(captured, ({ host }) => host).values()].map((files) =>
+      ...[...Map.groupBy(captured, ({ host }) => host).values()].map((files) =>
         files.flatMap(({ events }) => events),
       ),
       side ? eventsInSamples(side) : [],

@@ -4,7 +4,7 @@ import type { QuorumConnection } from '../../facts/links/connections.ts';
 import { type Clock, correctedStepMs } from '../../log/clock.ts';
 import { parseEndpoint } from '../../log/endpoint.ts';
 import { type Instant, instant, type Stamp } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { Token } from '../../log/token.ts';
 import { formatMoment, offsetLabel } from '../../log/zone.ts';
 import { escapeMarkdown, inlineCode, openLineLink, renderPhrases } from '../../output/markdownText.ts';

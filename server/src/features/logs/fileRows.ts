@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import { listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import { zoneCaption } from '../../output/incidentBlocks.ts';
 import type { ListedFile } from '../../protocol/files.ts';
@@ -30,7 +29,7 @@ export function fileRows(files: readonly ListedFile[]): FileRow[] {
     return JSON.stringify([folder, name, use, owner, clock, doubts]);
   };
   const groups =
-    files.length > MAX_UNFOLDED_FILES ? listsBy(files, keyOf).values() : files.map((file) => [file]);
+    files.length > MAX_UNFOLDED_FILES ? Map.groupBy(files, keyOf).values() : files.map((file) => [file]);
   return [...groups].map(toFileRow).sort((a, b) => rankOf(a) - rankOf(b));
 }
 

@@ -8,7 +8,7 @@ import type { Cluster } from '../../facts/cluster.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { clusterToDiagnose } from '../../incidents/incidents.ts';
 import type { Instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { Token } from '../../log/token.ts';
 import { type SearchTarget, searchTargetOf } from '../../search/searchTarget.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';

@@ -8,7 +8,6 @@ import { readLines, recordOnLine } from '../../files/blockCache.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { instant, type Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LineLocation } from '../../protocol/lineLocation.ts';
 import { DAY_MS, MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import { clocksByUri, type DatedLog } from '../../workspace/clocks/datedLogs.ts';
@@ -82,7 +81,7 @@ async function referencesInRecordings(
     lines.push(...(senders ?? []).flatMap(({ first, events }) => [first, ...events]));
   }
   const locations: Location[] = [];
-  for (const [uri, ofLog] of listsBy(lines, (line) => line.uri)) {
+  for (const [uri, ofLog] of Map.groupBy(lines, (line) => line.uri)) {
     const log = findLogOrDataFile(recordings, uri)?.log;
     const numbers = [...new Set(ofLog.map(({ line }) => line))].sort((a, b) => a - b);
     if (log) locations.push(...(await locationsIn(log, numbers, snapshot, signal)));

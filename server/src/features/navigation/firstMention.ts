@@ -2,7 +2,6 @@ import type { Location } from 'vscode-languageserver-types';
 import type { LogFile } from '../../files/logFile.ts';
 import type { Clock } from '../../log/clock.ts';
 import { type Instant, type Stamp, stamp as stampOf } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Token } from '../../log/token.ts';
 import { readBlock, recordsOf } from '../../reading/records/block.ts';
 import { blockOfLine } from '../../reading/records/recordAt.ts';
@@ -64,7 +63,7 @@ async function earliestMention(
   control: TaskControl = {},
 ): Promise<Location | undefined> {
   const locations = await findReferences(logsToSearch(logs), target, undefined, control);
-  const byLog = listsBy(locations, ({ uri }) => uri);
+  const byLog = Map.groupBy(locations, ({ uri }) => uri);
   const matchingLogs = logs.filter(({ uri }) => byLog.has(uri));
   const hasSocketSamples = ({ dialect }: LogFile): boolean => dialect.connections?.reader !== undefined;
   const mentions: DatedMention[] = [];
@@ -127,7 +126,7 @@ async function* datedMentions(
   if (!clock || (timeBase !== 'utc' && timeBase !== 'local')) return;
   const timeIndex = await log.timeIndex(control);
   const minStampOf = (block: number): number => timeIndex.min[block] ?? Infinity;
-  const blocks = [...listsBy(locations, ({ range }) => blockOfLine(timeIndex, range.start.line))].sort(
+  const blocks = [...Map.groupBy(locations, ({ range }) => blockOfLine(timeIndex, range.start.line))].sort(
     ([a], [b]) => minStampOf(a) - minStampOf(b),
   );
   for (const [index, blockLocations] of blocks) {

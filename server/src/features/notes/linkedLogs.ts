@@ -1,7 +1,7 @@
 // Decides in which logs the line of a note may be. Several hosts can have equal lines under equal paths.
 import { withoutArchiveExtension } from '../../files/archives/bundleName.ts';
 import { fileOf } from '../../files/partAt.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { rotationStem } from '../../workspace/nodes/nodeNames.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';

@@ -1,7 +1,6 @@
 import { t } from '#translate';
 import { fileOf } from '../../files/partAt.ts';
 import { mostCommonZone } from '../../findings/clusterHistory.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { type Cell, linkedText, type OutputBlock, type Page, type Phrase } from '../../output/blocks.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { commandLink } from '../../protocol/commandLink.ts';
@@ -76,7 +75,7 @@ function zoneLines(files: readonly ListedFile[], nameOf: NameOf): OutputBlock[] 
   const assumed = files.filter(
     ({ zone, suggestedZone }) => zone?.assumed && (isZoneMissing(zone) || suggestedZone !== undefined),
   );
-  const groups = listsBy(
+  const groups = Map.groupBy(
     assumed,
     ({ zone, suggestedZone = '' }) => `${zoneLabel(zone?.name ?? '')}\n${suggestedZone}`,
   );

@@ -3,7 +3,7 @@ import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { clientsOf } from '../../facts/sessions/clientLogs.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { instant, type Interval, type Span } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { OutputBlock } from '../../output/blocks.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type { ListedFinding } from '../../protocol/incidents.ts';

@@ -3,7 +3,6 @@ import type { Disruption } from '../../facts/sessions/disruption.ts';
 import { disruptionsOfClients } from '../../findings/clients/expiredSessions.ts';
 import { type DiagnosedDisruption, withCauses } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { ClientLane } from '../../protocol/session.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -24,7 +23,7 @@ export async function clientLanes(
 ): Promise<ClientLane[]> {
   const disruptions = await disruptionsOfClients(snapshot, incidents, control);
   return mapConcurrently(
-    [...listsBy(disruptions, ({ client }) => client)],
+    [...Map.groupBy(disruptions, ({ client }) => client)],
     1,
     async ([client, clientDisruptions]) => ({
       name: client?.name ?? '',

@@ -2,7 +2,6 @@ import type { Location, Range } from 'vscode-languageserver-types';
 import { isLog, type LogFile, orGenericLog } from '../../files/logFile.ts';
 import { cutAround, type SliceRange } from '../../files/slices/sliceCut.ts';
 import { readSliceText } from '../../files/slices/sliceText.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { parseSliceUri, sliceUri } from '../../protocol/documentUris.ts';
 import { MAX_DOCUMENT_BYTES } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -27,7 +26,7 @@ export async function withLargeLogsSliced(
   const isInOwnSlice = ({ uri, range: { start } }: Location): boolean =>
     uri === source && fromLine <= start.line && start.line < toLine;
   const lists: Location[][] = [];
-  for (const [uri, inLog] of listsBy(locations, (location) => location.uri)) {
+  for (const [uri, inLog] of Map.groupBy(locations, (location) => location.uri)) {
     const log = parseSliceUri(uri) ? undefined : orGenericLog(await catalogue.find(uri));
     if (!log || !isLog(log) || log.size <= MAX_DOCUMENT_BYTES) {
       lists.push(inLog);

@@ -3,7 +3,6 @@ import { clientText, withClientAddresses } from '../../facts/storage/writes.ts';
 import { withDataFilesAround } from '../../files/captures/dataFilesAround.ts';
 import { readMeasureSeries } from '../../files/measureSeries.ts';
 import { type Span, stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { TRANSACTIONS } from '../../log/measure.ts';
 import type { Chart, ChartLine } from '../../protocol/charts.ts';
 import { joinCovered } from '../../protocol/coverage.ts';
@@ -39,7 +38,7 @@ export class MeasureChart {
 
   /** `onChange` gets each state of the chart. The last has no lines if no log reports the measure. */
   constructor(name: string, cluster: Cluster, span: Span, onChange: (chart: Chart) => void) {
-    const byNode = listsBy(cluster.logs, ({ log }) => cluster.ensemble.memberOf(log.uri)?.node.name);
+    const byNode = Map.groupBy(cluster.logs, ({ log }) => cluster.ensemble.memberOf(log.uri)?.node.name);
     this.#chart = { name, unit: '', isSum: true, lines: [], covered: [], leftOut: [] };
     this.#cluster = cluster;
     this.#span = span;

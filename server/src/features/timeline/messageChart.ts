@@ -1,7 +1,7 @@
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { isDecodedFormat } from '../../log/decodedFormats.ts';
 import type { Span } from '../../log/instant.ts';
-import { addTo, listsBy } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import type { Chart, ChartedMessage } from '../../protocol/charts.ts';
 import { joinCovered } from '../../protocol/coverage.ts';
 import { packTimes } from '../../protocol/packedTimes.ts';
@@ -38,7 +38,7 @@ export async function messageChart(
     (dated) => dated.log.decoded?.samples && formatOf(dated) === format && !merged.has(dated.log.uri),
   );
   const leftOut = new Set(tooLarge.map(nodeOf));
-  for (const [node, logs] of listsBy(sources, nodeOf))
+  for (const [node, logs] of Map.groupBy(sources, nodeOf))
     await withFilter({ like: [template] }, logs, snapshot, async (filter) => {
       const onUnreadable = (): void => void leftOut.add(node);
       for await (const batch of mergedRecords(logs, span, filter, { signal, onUnreadable })) {
@@ -67,7 +67,7 @@ export async function messageChart(
       ),
       values: ofNode.map(({ quantity }) => (isSum ? 1 : (quantity?.value ?? 0))),
     })),
-    covered: [...listsBy(alike, nodeOf)].flatMap(([node, logs]) =>
+    covered: [...Map.groupBy(alike, nodeOf)].flatMap(([node, logs]) =>
       joinCovered(logs.flatMap((log) => timeOfLog(log, log.timeIndex))).map((range) => ({ ...range, node })),
     ),
     leftOut: [...leftOut],

@@ -1,5 +1,4 @@
 import { countBelow } from '../../log/bisect.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Focus } from './focus.ts';
 import { traitsOf } from './messageTraits.ts';
 import { isAppearance, type LocatedObservation, maxBy, type Observation } from './observations.ts';
@@ -45,16 +44,16 @@ const byTime = (a: Observation, b: Observation): number =>
 /** Joins the same observation in several logs, and then what belongs together on one host. Best first. */
 export function findEvents(observations: readonly LocatedObservation[], focus: Focus): UnusualEvent[] {
   const shared = [
-    ...listsBy(withoutLoginsOfCommands(observations.toSorted(byTime)), ({ key }) => key).values(),
+    ...Map.groupBy(withoutLoginsOfCommands(observations.toSorted(byTime)), ({ key }) => key).values(),
   ]
     .flatMap((same) => runsOf(same, focus.moment ? SAME_TIME : ROLLOUT))
     .filter((same) => same.some(({ standsAlone }) => standsAlone))
     .map(share)
     .sort(byTime);
-  return [...listsBy(shared, hostOf).values()]
+  return [...Map.groupBy(shared, hostOf).values()]
     .flatMap((ofHost) =>
       joinToActions(
-        [...listsBy(ofHost, (found) => stretchKeyOf(found, focus)).values()].flatMap(stretchesOf),
+        [...Map.groupBy(ofHost, (found) => stretchKeyOf(found, focus)).values()].flatMap(stretchesOf),
       ),
     )
     .map(toEvent)
@@ -66,7 +65,7 @@ const hostOf = ({ origin, log }: LocatedObservation): unknown => origin.host || 
 
 /** A login is shown by its commands, if it has any. */
 function withoutLoginsOfCommands(sorted: readonly LocatedObservation[]): LocatedObservation[] {
-  const commands = listsBy(
+  const commands = Map.groupBy(
     sorted.filter(({ message }) => traitsOf(message).activity === 'command'),
     hostOf,
   );
@@ -154,7 +153,7 @@ function runsOf<Item extends Observation>(sorted: readonly Item[], { maxGapMs, m
 }
 
 function share(same: readonly LocatedObservation[]): SharedObservation {
-  const all = [...listsBy(same, ({ log }) => log).values()].flatMap(
+  const all = [...Map.groupBy(same, ({ log }) => log).values()].flatMap(
     (ofLog) => maxBy(ofLog, ({ weight }) => weight) ?? [],
   );
   const weight = Math.max(...all.map((found) => found.weight));

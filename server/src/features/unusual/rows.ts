@@ -4,7 +4,7 @@ import { wordingOf } from '../../facts/routine/acrossLogs.ts';
 import { messageLine } from '../../facts/routine/template.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import type { UnusualRow } from '../../protocol/unusual.ts';

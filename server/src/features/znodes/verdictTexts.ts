@@ -1,7 +1,6 @@
 import { t } from '#translate';
 import { sentences } from '../../advice/step.ts';
 import { capitalised, formatServerList } from '../../facts/names.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { DifferenceKind, ZnodeComparison, ZnodeCopy, Znodes } from '../../protocol/znodes.ts';
 
 /** A sentence on how copies relate. */
@@ -18,7 +17,7 @@ export const namesOf = (copies: readonly ZnodeCopy[]): string =>
 
 /** Groups the copies that have the same znodes, by the index of the first. */
 export const sameCopies = ({ copies, comparisons }: Znodes): Map<number, ZnodeCopy[]> =>
-  listsBy(copies, (copy) =>
+  Map.groupBy(copies, (copy) =>
     firstLinked(
       copies.indexOf(copy),
       comparisons.filter(({ verdict }) => verdict === 'same'),
@@ -47,7 +46,7 @@ export function verdictsOf(answer: Znodes): DataSummary[] {
     .filter(({ a, b, verdict }) => verdict !== 'same' && isCounted(a) && isCounted(b))
     .map((pair) => ({ ...pair, a: firstLinked(pair.a, same), b: firstLinked(pair.b, same) }))
     .sort((first, second) => ORDER.indexOf(first.verdict) - ORDER.indexOf(second.verdict));
-  const pairs = [...listsBy(differing, ({ a, b }) => [a, b].sort().join()).values()].flatMap((alike) =>
+  const pairs = [...Map.groupBy(differing, ({ a, b }) => [a, b].sort().join()).values()].flatMap((alike) =>
     alike.slice(0, 1),
   );
   const behind = pairs.filter(({ verdict }) => verdict === 'behind');
@@ -82,12 +81,12 @@ export function verdictsOf(answer: Znodes): DataSummary[] {
   const plain = (text: string): DataSummary => ({ text: capitalised(text), differences: [] });
   return [
     ...[
-      ...listsBy(
+      ...Map.groupBy(
         conflicts,
         ({ a, b, verdict, uncommitted }) => `${verdict} ${uncommitted} ${[a, b].map(sideOf).sort().join()}`,
       ).values(),
     ].flatMap(wordConflict),
-    ...[...listsBy(unproven, ({ a }) => firstLinked(a, unproven)).values()].map((alike) =>
+    ...[...Map.groupBy(unproven, ({ a }) => firstLinked(a, unproven)).values()].map((alike) =>
       plain(
         t(
           'It is unknown whether {0} agree. No difference was found, but the files are incomplete.',
@@ -95,7 +94,7 @@ export function verdictsOf(answer: Znodes): DataSummary[] {
         ),
       ),
     ),
-    ...[...listsBy(behindNewest, ({ b }) => b).values()].flatMap((alike) =>
+    ...[...Map.groupBy(behindNewest, ({ b }) => b).values()].flatMap((alike) =>
       alike.slice(0, 1).map((pair) =>
         word(
           pair,

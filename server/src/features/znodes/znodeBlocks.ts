@@ -2,7 +2,6 @@ import { t } from '#translate';
 import { capitalised } from '../../facts/names.ts';
 import { DEFAULT_MAX_BUFFER } from '../../files/znodes/summary.ts';
 import { instant } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { maskSecrets } from '../../log/secrets.ts';
 import { formatMoment, offsetLabel } from '../../log/zone.ts';
 import { type Cell, type CodeCell, linkedText, type OutputBlock } from '../../output/blocks.ts';
@@ -123,7 +122,7 @@ function totalsTable(answer: Znodes, { zone }: ZnodeStyle): OutputBlock {
   return {
     columns: [t('Copy of'), t('Last zxid'), t('Last write'), t('Znodes'), t('Data size'), t('Ephemeral')],
     rows: [...sameCopies(answer).values()]
-      .flatMap((group) => [...listsBy(group, (copy) => JSON.stringify(figuresOf(copy))).values()])
+      .flatMap((group) => [...Map.groupBy(group, (copy) => JSON.stringify(figuresOf(copy))).values()])
       .map((alike) => [namesOf(alike), ...alike.slice(0, 1).flatMap(figuresOf)]),
   };
 }

@@ -2,7 +2,6 @@ import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
 import type { UnreadFile } from '../../protocol/unread.ts';
 import { basename, dirname, join } from 'node:path';
-import { listsBy } from '../../log/listsBy.ts';
 import { COLLECTION_MARKER } from '../../protocol/collect.ts';
 import { BUNDLE_EXTENSION, bundleUri, type BundleLocation } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -108,7 +107,7 @@ export interface SearchControl extends Pick<TaskControl, 'signal'> {
 
 /** Selects the archives that are beside the marker of `log-lens collect`. */
 async function collectedAmong(archives: readonly string[]): Promise<string[]> {
-  const byFolder = listsBy(
+  const byFolder = Map.groupBy(
     archives.filter((uri) => uri.endsWith('.tar.gz')),
     (uri) => dirname(pathOfUri(uri)),
   );

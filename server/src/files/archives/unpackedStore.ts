@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import { listsBy } from '../../log/listsBy.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { CompressedBytes } from '../../decoders/unpack/compressedBytes.ts';
@@ -104,7 +103,9 @@ export class UnpackedStore {
 
   /** Releases what was extracted from files that have since been deleted, renamed or changed. Never rejects. */
   async releaseOutdated(contentOf: (path: string) => Promise<{ readonly key: string }>): Promise<void> {
-    for (const [origin, keys] of listsBy([...this.#files.keys()], (key) => key.split('\n', 2).join('\n'))) {
+    for (const [origin, keys] of Map.groupBy([...this.#files.keys()], (key) =>
+      key.split('\n', 2).join('\n'),
+    )) {
       const [path = '', state] = origin.split('\n');
       // A stream has no state, and cannot be read again.
       if (!state) continue;

@@ -1,6 +1,5 @@
 import type { Clock } from '../../log/clock.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { LogFile } from '../logFile.ts';
 import { dataFileNumber } from './captureMembers.ts';
@@ -38,7 +37,7 @@ export async function withDataFilesAround<Dated extends LogWithClock>(
   const raw = logs.filter(({ log }) => log.decoded?.samples);
   if (raw.length === 0) return logs;
   const replacements = new Map<Dated, Dated[]>();
-  for (const recording of listsBy(raw, ({ log }) => recordingOf(log)).values()) {
+  for (const recording of Map.groupBy(raw, ({ log }) => recordingOf(log)).values()) {
     if (recording.reduce((sum, { log }) => sum + log.size, 0) <= MAX_WHOLE_BYTES) continue;
     try {
       const chosen = await chooseFiles(recording, span, control);

@@ -1,7 +1,6 @@
 import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
 import type { ZoneSource } from '../../log/clock.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LogFile } from '../logFile.ts';
 
 /**
@@ -11,7 +10,7 @@ import type { LogFile } from '../logFile.ts';
 export const usualZoneOfNotes = cached((excerpts: readonly LogFile[]): ZoneSource | undefined => {
   const linesIn = (logs: readonly LogFile[]): number =>
     logs.reduce((sum, { quoted }) => sum + (quoted?.size ?? 0), 0);
-  const byOffset = listsBy(excerpts, ({ dialect }) => dialect.writtenOffset);
+  const byOffset = Map.groupBy(excerpts, ({ dialect }) => dialect.writtenOffset);
   byOffset.delete(undefined);
   const [name] = [...byOffset].sort(([, a], [, b]) => linesIn(b) - linesIn(a))[0] ?? [];
   if (name === undefined) return undefined;

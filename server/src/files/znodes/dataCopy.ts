@@ -1,4 +1,4 @@
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { BUNDLE_EXTENSION, bundleUri, parseBundleUri } from '../../protocol/documentUris.ts';
 import { type ByteSource, withFile } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -46,7 +46,7 @@ export function findDataCopies(files: readonly (LogFile | Unusable)[], bundles: 
     return { uri: file.uri, name, size, zxid: BigInt(`0x${hex}`), read, kind, folder, isCertain };
   });
   named.sort((a, b) => Number(a.zxid - b.zxid) || b.name.length - a.name.length);
-  const folders = [...listsBy(named, ({ folder }) => folder)]
+  const folders = [...Map.groupBy(named, ({ folder }) => folder)]
     .filter(([, inFolder]) => inFolder.some(({ isCertain }) => isCertain))
     .map(([uri, inFolder]): DataCopy => {
       // Of files with one zxid, such as `log.1` and `log.1.bak`, the shortest name counts.
@@ -97,15 +97,15 @@ function joinLogFolders(folders: readonly DataCopy[]): DataCopy[] {
   const dataDirs = folders.filter(({ logs }) => logs.length === 0);
   const logDirs = folders.filter(({ snapshots }) => snapshots.length === 0);
   const bestMatches = (folder: DataCopy, candidates: readonly DataCopy[]): DataCopy[] => {
-    const byScore = listsBy(candidates, (other) => {
+    const byScore = Map.groupBy(candidates, (other) => {
       const score = similarity(folder.uri, other.uri);
       return isOutdated(folder, other) || isOutdated(other, folder) ? score * OUTDATED_FACTOR : score;
     });
     return byScore.get(Math.max(0, ...byScore.keys())) ?? [];
   };
-  const byArchive = listsBy(folders, ({ uri }) => archiveOf(uri));
+  const byArchive = Map.groupBy(folders, ({ uri }) => archiveOf(uri));
   byArchive.delete('');
-  const byDataDir = listsBy(logDirs, (folder) => {
+  const byDataDir = Map.groupBy(logDirs, (folder) => {
     const beside = byArchive.get(archiveOf(folder.uri))?.filter((other) => other !== folder) ?? [];
     const sole = only(beside.filter(({ snapshots }) => snapshots.length > 0));
     // Logs of the same epoch may be another server's, unless the names of the folders agree.

@@ -1,5 +1,5 @@
 import { encodePath, hashBytes, viewOf, Znode } from '../../decoders/transactions/znode.ts';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import { parentPath } from '../../zookeeper/znodes.ts';
 import type { PathChange, Replay, Write } from './replay.ts';
 

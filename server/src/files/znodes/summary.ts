@@ -1,4 +1,3 @@
-import { listsBy } from '../../log/listsBy.ts';
 import type { Subtree } from '../../protocol/znodes.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { parentPath, ZNODE_HEAP_BYTES } from '../../zookeeper/znodes.ts';
@@ -170,7 +169,7 @@ function extendTimes(parent: Required<Subtree>, { firstCreated, lastCreated }: R
  * parent. A list of children that is too long is always included.
  */
 function chooseLargest(heaviest: readonly Subtree[], widest: readonly Subtree[]): Subtree[] {
-  const below = listsBy(heaviest.slice(1), ({ path }) => parentPath(path));
+  const below = Map.groupBy(heaviest.slice(1), ({ path }) => parentPath(path));
   const ownWeights = new Map<Subtree, number>();
   const candidates = heaviest.slice(0, 1);
   for (const subtree of candidates) {

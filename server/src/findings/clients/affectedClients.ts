@@ -10,7 +10,7 @@ import { type LoggedReaction, reactionsIn, reactionsTo } from '../../facts/sessi
 import { findCausingOutages } from '../../facts/sessions/serverTrouble.ts';
 import { withCauses } from '../../incidents/disruptions.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { CLIENT_LEAD_MS } from '../../log/tolerances.ts';
 import { isPlannedWork } from '../../protocol/causeTraits.ts';
 import type { AffectedClient, Incident } from '../../protocol/incidents.ts';
@@ -60,7 +60,7 @@ export async function withAffectedClients(
     ];
   };
   const disruptions = await disruptionsOfClients(snapshot, clusterIncidents, control);
-  const reactions = listsBy(
+  const reactions = Map.groupBy(
     [
       ...disruptions.flatMap((disruption) =>
         reactionsTo(disruption).flatMap((reaction) =>
@@ -88,7 +88,7 @@ export async function withAffectedClients(
     const behind = unlisted.has(disruption) ? incidentAround(lostAt, incidents) : incidentsOf(disruption);
     return behind.map((incident) => ({ incident, loss }));
   });
-  const byIncident = listsBy(losses, ({ incident }) => incident);
+  const byIncident = Map.groupBy(losses, ({ incident }) => incident);
   return incidents.map((incident) => {
     const own = byIncident.get(incident)?.map(({ loss }) => loss);
     const done = reactions.get(incident)?.map(({ reaction }) => reaction);
@@ -170,12 +170,12 @@ function reactionsWithoutDisruptions(
 
 /** Says in one sentence for each reaction which applications logged it. */
 const reactionTexts = (reactions: readonly LoggedReaction[]): string[] =>
-  [...listsBy(reactions, ({ did }) => did('')).values()].flatMap(
+  [...Map.groupBy(reactions, ({ did }) => did('')).values()].flatMap(
     (same) => same[0]?.did(formatNameList([...new Set(same.map(({ who }) => who))], MAX_NAMES)) ?? [],
   );
 
 const onePerClient = (losses: readonly AffectedClient[]): AffectedClient[] =>
-  [...listsBy(losses, ({ name }) => name)]
+  [...Map.groupBy(losses, ({ name }) => name)]
     .map(([name, own]) => ({ ...own[0], name, lostSession: own.some(({ lostSession }) => lostSession) }))
     .sort((a, b) => compareNames(a.name, b.name));
 

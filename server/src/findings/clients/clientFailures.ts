@@ -15,7 +15,6 @@ import { fileOf } from '../../files/partAt.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { AffectedClient, Harm, IncidentCause } from '../../protocol/incidents.ts';
 
 /** A client may notice an outage this much earlier than the servers, or this much later. */
@@ -86,6 +85,6 @@ export const whichClientText = (client: ClientLog | undefined, cluster: Cluster)
 
 /** Lists the clients of some disruptions, each once. */
 export const clientsOfLosses = (disruptions: readonly Disruption[]): AffectedClient[] =>
-  [...listsBy(disruptions, ({ client }) => client)].flatMap(([client, own]) =>
+  [...Map.groupBy(disruptions, ({ client }) => client)].flatMap(([client, own]) =>
     client ? { name: client.name, lostSession: own.some(({ outcome }) => outcome === 'expired') } : [],
   );

@@ -25,7 +25,6 @@ import {
   withRoleChanged,
 } from '../../incidents/statements.ts';
 import { formatClientList, witnessSentences } from '../../incidents/witnessTexts.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { IncidentsParams, Problem } from '../../protocol/incidents.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 import type { Statement } from '../../protocol/statements.ts';
@@ -155,7 +154,7 @@ export async function disruptionProblems(
       (pause) => pause.client === loss.client && pause.from <= loss.to && pause.to >= loss.from,
     );
   const groups = [
-    ...listsBy(findOccasions(expiries.filter((expiry) => !isSideEffect(expiry))), (occasion) => {
+    ...Map.groupBy(findOccasions(expiries.filter((expiry) => !isSideEffect(expiry))), (occasion) => {
       const [{ cause, client, outcome }] = occasion;
       return `${cause.id} ${cause.variant} ${isShared(occasion) || client?.log.uri} ${outcome === 'expired'}`;
     }).values(),
@@ -289,7 +288,7 @@ async function describeLast(
     ...asStatements('impact', hasOthers && t('This concerns {0}.', namesOf(occasions.flat()))),
   ];
   const causes = [
-    ...listsBy(
+    ...Map.groupBy(
       occasion.filter(({ cause }) => !cause.isSymptom),
       ({ cause }) => cause.label,
     ),

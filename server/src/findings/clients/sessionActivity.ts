@@ -1,7 +1,7 @@
 import type { Cluster } from '../../facts/cluster.ts';
 import { withClientAddresses } from '../../facts/storage/writes.ts';
 import { znodesOfSession } from '../../facts/znodes/sessionZnodes.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { SessionAnswer } from '../../protocol/session.ts';
 import { findReferences } from '../../search/references.ts';
 import { searchTargetOfSession } from '../../search/searchTarget.ts';

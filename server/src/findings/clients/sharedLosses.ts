@@ -8,7 +8,6 @@ import { areTogether, canWitness, type Loss, lossOf } from '../../facts/sessions
 import type { DiagnosedDisruption } from '../../incidents/disruptions.ts';
 import { asRedundant, asStatements, describedBy } from '../../incidents/statements.ts';
 import { formatClientList } from '../../incidents/witnessTexts.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import type { SessionDisruption } from '../../protocol/session.ts';
 import { titleFrom } from '../../protocol/title.ts';
@@ -27,7 +26,7 @@ const RETRY_MS = 15_000;
  * several clients had together without a reason of their own. Keeps their time order.
  */
 export function findOccasions(disruptions: readonly DiagnosedDisruption[]): Occasion[] {
-  const byLoss = listsBy(disruptions, (disruption) => {
+  const byLoss = Map.groupBy(disruptions, (disruption) => {
     const { cause } = disruption;
     return ((cause.isSymptom || !isOfClients(cause)) && lossOf(disruption)) || disruption;
   });
@@ -70,7 +69,7 @@ function isStillFailing(shared: readonly Loss[], { client, event: { at } }: Loss
 
 /** Joins the sessions without a client's log that expired together and alike. The best explained one comes first. */
 function withExpiriesOfOneTick(occasions: readonly Occasion[]): Occasion[] {
-  const byTick = listsBy(occasions, (occasion) => {
+  const byTick = Map.groupBy(occasions, (occasion) => {
     const [main] = occasion;
     const expiry = main.client ? undefined : expiryOf(main);
     return expiry ? `${main.cause.id} ${Math.round(expiry.at / SAME_EVENT_MS)}` : occasion;
@@ -109,7 +108,7 @@ function withRetries(occasions: readonly Occasion[]): Occasion[] {
 
 /** Groups occasions by what their descriptions say, the largest group first. */
 export const alikeOccasions = (occasions: readonly Occasion[]): Occasion[][] =>
-  [...listsBy(occasions, ([{ outcome, cause }]) => `${outcome} ${cause.text}`).values()].sort(
+  [...Map.groupBy(occasions, ([{ outcome, cause }]) => `${outcome} ${cause.text}`).values()].sort(
     (a, b) => b.length - a.length,
   );
 
@@ -121,7 +120,7 @@ export function splitByAddress(occasions: Occasion[]): Occasion[][] {
     events.flatMap(({ kind, server, wasConnected }) => (FAILURES.has(kind) && !wasConnected && server) || []);
   const known = new Set(usual.flatMap(addressesOf));
   return [
-    ...listsBy(occasions, (occasion) =>
+    ...Map.groupBy(occasions, (occasion) =>
       addressesOf(occasion).every((address) => known.has(address)),
     ).values(),
   ];
@@ -140,7 +139,7 @@ export async function withOtherClients<
   cluster: Cluster,
   namesAll = false,
 ): Promise<Described> {
-  const others = [...listsBy(occasion, (member) => member.client)].flatMap(([other, members]) =>
+  const others = [...Map.groupBy(occasion, (member) => member.client)].flatMap(([other, members]) =>
     other === client ? [] : members.slice(0, 1),
   );
   if (others.length === 0) return described;

@@ -6,7 +6,7 @@ import type { Omission } from '../../facts/omissions.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { diagnosedHistory, partialHistoryNote } from '../../facts/znodes/transactionHistory.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { IncidentsAnswer, IncidentsParams } from '../../protocol/incidents.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -44,6 +44,8 @@ interface IncidentsOptions extends IncidentsParams {
   readonly isBrief?: boolean;
   /** Leaves out the notes that change nothing beside a finding. */
   readonly isTerse?: boolean;
+  /** Set if the answer goes into no prompt, tool or report. Its notes may then quote any line. */
+  readonly isLocal?: boolean;
 }
 
 /**
@@ -61,6 +63,7 @@ export async function incidents(
   const reread = await withLastPass(await withUndated(answer, snapshot, diagnose), {
     snapshot,
     span: { from, to },
+    isLocal: params.isLocal ?? false,
     diagnose,
   });
   const extended = await withOtherLines(reread, snapshot, { from, to });

@@ -1,4 +1,3 @@
-import { listsBy } from '../../log/listsBy.ts';
 import { type Change, type Incident, type IncidentsAnswer, otherNotes } from '../../protocol/incidents.ts';
 import { withEnsembleName } from '../../workspace/ensembles/joinEnsembles.ts';
 import { joinRecurrences } from '../recurring/recurrences.ts';
@@ -67,7 +66,7 @@ const outagesIn = ({ totalOutages, incidents }: IncidentsAnswer): number =>
  * duplicates, one whose verdict is not `unknown` is kept.
  */
 function mergeChanges(changes: readonly Change[], incidents: readonly Incident[]): Change[] {
-  return [...listsBy(changes, ({ uri, line }) => `${line} ${uri}`).values()]
+  return [...Map.groupBy(changes, ({ uri, line }) => `${line} ${uri}`).values()]
     .flatMap((copies) => copies.find(({ verdict }) => verdict !== 'unknown') ?? copies.slice(0, 1))
     .sort((a, b) => a.instant - b.instant)
     .map((change) => {

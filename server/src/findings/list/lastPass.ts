@@ -13,7 +13,6 @@ import { lineNumbersOf } from '../../files/excerpts/notesLog.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { type Instant, instant, type Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { LooseRecord, TextLine } from '../../log/looseRecord.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { IncidentsAnswer, LineLocation, ListedFinding, Problem } from '../../protocol/incidents.ts';
@@ -32,6 +31,7 @@ import { asProblem, withUndated } from './undated.ts';
 interface PassContext {
   readonly snapshot: Snapshot;
   readonly span: Span;
+  readonly isLocal: boolean;
   /** Runs all rules on a snapshot. */
   readonly diagnose: (snapshot: Snapshot) => Promise<IncidentsAnswer>;
 }
@@ -82,7 +82,7 @@ async function withInput(
     return !lines.some(({ line }) => used.has(line));
   });
   const ofLines = await mapConcurrently(
-    [...listsBy(diagnoseLines(unused, text), ({ label }) => label).values()],
+    [...Map.groupBy(diagnoseLines(unused, text), ({ label }) => label).values()],
     1,
     async (alike) => [await toProblem(alike, uri, cluster, snapshot)],
   );
@@ -94,7 +94,7 @@ async function withInput(
   const isAllTime = span.from === -Infinity && span.to === Infinity;
   // Nobody picked the lines of a quiet pod's start script to ask about them.
   const isQuestion = isAllTime && (input.isAlone || isNotes || quietServersOf(cluster).length === 0);
-  const explanations = isQuestion && earlier.length + added.length === 0 ? explainLines(unused, text) : [];
+  const explanations = isQuestion && earlier.length + added.length === 0 ? explainLines(unused, text, context.isLocal) : [];
   const isRecognised = hasClients || snapshot.logs.length + answer.servers + earlier.length > 0;
   if (added.length + explanations.length === 0)
     return isRecognised && input.isAlone ? { ...answer, fromShortInput: true } : answer;

@@ -8,7 +8,7 @@ import { type Excerpt, type ExcerptRecord, excerptsOf } from '../../facts/excerp
 import { httpInServerId, whyHarmless } from '../../facts/messages/harmless.ts';
 import type { MessageKind } from '../../facts/messages/messages.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { isWarning, type LogRecord, weightOf } from '../../log/record.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
@@ -71,7 +71,7 @@ export async function uncitedLineNotes(
   const warnings = (await excerptsOf(cluster)).flatMap(recordsToExplain).filter(isWarning);
   const kindOf = (record: ExcerptRecord): string =>
     `${record.level} ${meaningOf(record) ?? maskedText(textOfRecord(record))}`;
-  const uncited = [...listsBy(warnings, kindOf).values()]
+  const uncited = [...Map.groupBy(warnings, kindOf).values()]
     .filter((alike) => !alike.some(isCited))
     .flatMap((alike) => alike.find((record) => isWanted(record) && whyHarmless(record) === undefined) ?? []);
   const errors = uncited.filter(isError);

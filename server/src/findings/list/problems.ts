@@ -34,7 +34,6 @@ import { asStatements, describedBy, withFirstBrief, withHeadline } from '../../i
 import { titleWithServers } from '../../incidents/titles.ts';
 import { cached, cachedAsync } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, Problem } from '../../protocol/incidents.ts';
@@ -268,7 +267,7 @@ async function readProblems(
     );
   }
   const listed = [...findings.values()];
-  const takenOver = listsBy(ofSessions.unlisted, (loss) => bestExplanation(listed, loss, cluster));
+  const takenOver = Map.groupBy(ofSessions.unlisted, (loss) => bestExplanation(listed, loss, cluster));
   const withHarm = new Map<Problem, Diagnosed<ProblemFinding>>();
   for (const [problem, finding] of findings)
     withHarm.set(await withHarmOf(takenOver.get(finding) ?? [], problem, cluster, control), finding);

@@ -4,7 +4,6 @@ import { type ExcerptRecord, excerptsOf } from '../../facts/excerpts/excerptReco
 import { whyHarmless } from '../../facts/messages/harmless.ts';
 import { maskedText } from '../../facts/messages/repeatedWarnings.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { weightOf } from '../../log/record.ts';
 import type { Finding, IncidentLine } from '../../protocol/incidents.ts';
 
@@ -50,7 +49,7 @@ export async function unusualInExcerpts(
       ...(!isAnonymous(server) && { node: server.node }),
       ...(server.myid !== undefined && { myid: server.myid }),
     }));
-  return [...listsBy(lines, ({ text }) => maskedText(text)).values()]
+  return [...Map.groupBy(lines, ({ text }) => maskedText(text)).values()]
     .flatMap(([first]) => first ?? [])
     .slice(0, MAX_LINES);
 }

@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import { capitalised } from '../../facts/names.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Incident } from '../../protocol/incidents.ts';
 import { countedTitle, type Title } from '../../protocol/title.ts';
 import { causeSentences } from '../causeTexts.ts';
@@ -19,7 +18,7 @@ import {
  * server, or of all that a short timeout hit in turn.
  */
 export function findDropoutSeries(all: readonly Incident[]): Incident[][] {
-  return [...listsBy(all.filter(isDropout), ({ ensemble }) => ensemble).values()]
+  return [...Map.groupBy(all.filter(isDropout), ({ ensemble }) => ensemble).values()]
     .flatMap((dropouts) => {
       const byServer = groupByServer(dropouts);
       const aggravated = dropouts.filter((incident) => aggravationOf([incident]));

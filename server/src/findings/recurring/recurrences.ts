@@ -11,7 +11,7 @@ import { outagesOf } from '../../facts/state/outages/outages.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
 import { cached } from '../../log/cached.ts';
 import type { Span } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { isNetworkFault, isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type {
   Incident,

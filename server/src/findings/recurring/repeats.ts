@@ -1,6 +1,5 @@
 import { isAggravating } from '../../diagnosis/traits.ts';
 import { formatServerList } from '../../facts/names.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { isPlannedWork, isUnknownCause } from '../../protocol/causeTraits.ts';
 import type { Incident, IncidentCause, ServerName } from '../../protocol/incidents.ts';
 import { isUnnoticedStop, onlyWitnessOf } from '../harm.ts';
@@ -23,7 +22,7 @@ export const hasServer = (servers: readonly ServerName[], { node }: ServerName):
 
 /** Groups incidents with the same ensemble, cause and server. All planned work counts as one cause. */
 export const groupRepeats = (all: readonly Incident[]): Incident[][] =>
-  [...listsBy(all, repeatKey).values()].flatMap((same) =>
+  [...Map.groupBy(all, repeatKey).values()].flatMap((same) =>
     same.every(blamesNoServer) ? [same] : groupByServer(same),
   );
 
@@ -50,11 +49,11 @@ function blamesNoServer(incident: Incident): boolean {
 
 /** Groups incidents by the server that failed. If several did, the one that fails most often counts. */
 export function groupByServer(incidents: readonly Incident[]): Incident[][] {
-  const failures = listsBy(incidents.flatMap(failedServersOf), ({ node }) => node);
+  const failures = Map.groupBy(incidents.flatMap(failedServersOf), ({ node }) => node);
   const countOf = ({ node }: ServerName): number => failures.get(node)?.length ?? 0;
   const byCount = (a: ServerName, b: ServerName): number =>
     countOf(b) - countOf(a) || (a.node < b.node ? -1 : 1);
-  return [...listsBy(incidents, (incident) => failedServersOf(incident).sort(byCount)[0]?.node).values()];
+  return [...Map.groupBy(incidents, (incident) => failedServersOf(incident).sort(byCount)[0]?.node).values()];
 }
 
 /** Returns the servers that had the fault of an incident. Its cause may name more, such as a link's other end. */

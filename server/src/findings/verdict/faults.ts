@@ -7,7 +7,7 @@ import type { Onset } from '../../facts/actions/justBefore.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../../facts/cluster.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
 import type { ClusterIncidents } from '../../incidents/incidents.ts';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import { categoryOf } from '../../protocol/causeTraits.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type {

@@ -8,7 +8,6 @@ import { actionJustBefore, actionsAt, linksDownAt, type Onset } from '../../fact
 import { KERNEL } from '../../facts/actions/linkCommands.ts';
 import { formatNameList, serverName } from '../../facts/names.ts';
 import { readAction } from '../../log/hostActivity.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { IncidentLine, PrecedingAction, ServerName, Step } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
 import { formatDuration } from '../../protocol/spans.ts';
@@ -73,7 +72,7 @@ export function nameActions(
   const found = candidates.filter((candidate) =>
     candidate.fit ? !isRepeat(candidate) : !fitted.has(candidate.fault.onset.hosts[0]),
   );
-  const groups = listsBy(found, ({ action }) =>
+  const groups = Map.groupBy(found, ({ action }) =>
     found.find(
       ({ action: other }) =>
         other.what === action.what &&

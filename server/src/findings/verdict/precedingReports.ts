@@ -7,7 +7,7 @@ import type { Cluster } from '../../facts/cluster.ts';
 import { podOf, podOfLog } from '../../facts/kubernetes/pods.ts';
 import { isNotable, isWithin, objectOf, type Report, reportsOfPod } from '../../facts/kubernetes/reports.ts';
 import { serverName } from '../../facts/names.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
 import type {
   Finding,

@@ -1,4 +1,3 @@
-import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import { PROGRAMS } from '../../zookeeper/programs/index.ts';
 import type { ClientLibrary, ClientMessage } from '../../log/clientEvent.ts';
 
@@ -23,7 +22,7 @@ let anyText: RegExp | undefined;
 
 /** Whether a line may have a message or a reaction of a known program. One search rules most lines out. */
 export function hasProgramText(line: string): boolean {
-  anyText ??= new RegExp(PROGRAM_TEXTS.map(escapeRegExp).join('|'));
+  anyText ??= new RegExp(PROGRAM_TEXTS.map((text) => RegExp.escape(text)).join('|'));
   return anyText.test(line);
 }
 

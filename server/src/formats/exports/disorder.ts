@@ -1,5 +1,4 @@
 // Measures how the entries of an export deviate from the order in which they were written.
-import { listsBy } from '../../log/listsBy.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
 import { splitSource } from '../layouts/collector.ts';
 import { firstTimeIn } from '../layouts/dates.ts';
@@ -29,7 +28,7 @@ export const byTime = (a: Entry, b: Entry): number => a.time - b.time || a.nanos
 export const byPlace = (a: Entry, b: Entry): number => byTime(a, b) || a.sequence - b.sequence;
 
 export const bySource = <Item extends Entry>(entries: readonly Item[]): Item[][] => [
-  ...listsBy(entries, ({ source }) => source).values(),
+  ...Map.groupBy(entries, ({ source }) => source).values(),
 ];
 
 /** How many steps from one time to the next go in each direction. */
@@ -94,7 +93,7 @@ const isRandom = (steps: Steps): boolean => exceeds(steps, 2 / 3, 10);
 
 /** Whether the times of most hosts go back, as from one shard of an index to the next. */
 export function restartsOnMostHosts(entries: readonly Entry[]): boolean {
-  const hosts = [...listsBy(entries, ({ source }) => splitSource(source).host).values()];
+  const hosts = [...Map.groupBy(entries, ({ source }) => splitSource(source).host).values()];
   const restarting = hosts.filter(
     (own) => countSteps(bySource(own).map(timesOf), STREAM_TOLERANCE_MS).back > 0,
   );

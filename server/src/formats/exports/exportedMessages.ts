@@ -1,6 +1,6 @@
 import { cachedByText } from '../../log/cached.ts';
 import { fieldsIn } from '../../log/fieldNames.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { sourceOfProgram, splitSource } from '../layouts/collector.ts';
 import { firstDateIn, firstTimeIn } from '../layouts/dates.ts';
 import { areLogLines, lineOfFields } from '../layouts/json.ts';
@@ -140,7 +140,7 @@ export function exportedLines(messages: readonly StoredMessage[]): {
 /** Names a source by its host alone, if that has no other program. */
 function shortenSources(messages: readonly StoredMessage[]): void {
   const sources = [...new Set(messages.map(({ source }) => source))];
-  const byHost = listsBy(sources, (source) => splitSource(source).host);
+  const byHost = Map.groupBy(sources, (source) => splitSource(source).host);
   const names = new Map(
     sources.map((source) => {
       const { host, program } = splitSource(source);
@@ -184,7 +184,7 @@ const MAX_SAMPLED = 2_000;
 /** Gives the messages of each source that mixes several servers a source for each server. */
 function sourcesByServer(messages: readonly StoredMessage[]): Sources {
   const separated = new Map<string, Iterator<string | undefined, undefined>>();
-  const all = listsBy(messages, ({ source }) => source);
+  const all = Map.groupBy(messages, ({ source }) => source);
   for (const [source, own] of all) {
     if (!mixesServers(own.slice(0, MAX_SAMPLED).map(({ text }) => text))) continue;
     const servers = new ServerAttribution();

@@ -1,7 +1,6 @@
 // The output modes of journalctl that a syslog's reader does not understand.
 import { t } from '#translate';
 import type { FileHead } from '../../log/format.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { firstDateIn, type ParsedDate } from '../layouts/dates.ts';
 import { loggerTextStart } from '../layouts/loggerTextStart.ts';
@@ -66,7 +65,7 @@ function bootsOf(entries: readonly Entry[]): Entry[][] {
 
 /** Dates the entries of one boot, each by the nearest entry that has a date of the busiest logger. */
 function* datesIn(boot: readonly Entry[]): Generator<[Entry, string]> {
-  const byProgram = listsBy(
+  const byProgram = Map.groupBy(
     boot.filter(({ date }) => date),
     ({ program }) => program,
   );
@@ -89,7 +88,7 @@ function* datesIn(boot: readonly Entry[]): Generator<[Entry, string]> {
  */
 export function withDates(original: readonly string[]): { lines: string[]; problem: string | undefined } {
   const entries = original.flatMap((text, line) => entryOn(text, line) ?? []);
-  const boots = [...listsBy(entries, ({ host }) => host).values()].flatMap(bootsOf);
+  const boots = [...Map.groupBy(entries, ({ host }) => host).values()].flatMap(bootsOf);
   const dates = new Map(boots.flatMap((boot) => [...datesIn(boot)]));
   const lines = [...original];
   for (const entry of entries) {

@@ -1,4 +1,4 @@
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { LEVEL, STACK_TRACE } from '../layouts/loggerTextStart.ts';
 import { byPlace, bySource, byTime, type Entry, HEADER_LENGTH, isShuffled, loggedAt } from './disorder.ts';
 

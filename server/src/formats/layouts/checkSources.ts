@@ -1,5 +1,5 @@
 // A source that was learned from some lines is a guess. These checks keep a wrong one from becoming a server.
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { isLevelName } from '../../log/syslogHeader.ts';
 import { type LogCollector, splitSource, type UnwrappedLine } from './collector.ts';
 import { LETTERS } from './dates.ts';
@@ -30,7 +30,7 @@ export function areLineIds(words: readonly string[]): boolean {
  * Maps each to a line of that other source. `headers` are the lines that begin a record.
  */
 export function shortenedSources(headers: readonly UnwrappedLine[]): Map<string, UnwrappedLine> {
-  const sources = [...listsBy(headers, ({ source }) => source)].map(([source, lines]) => ({
+  const sources = [...Map.groupBy(headers, ({ source }) => source)].map(([source, lines]) => ({
     ...splitSource(source),
     source,
     lines,

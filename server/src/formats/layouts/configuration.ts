@@ -1,4 +1,3 @@
-import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import { datePattern } from './datePattern.ts';
 import { type LayoutExpression, type Layout, RegExpLayout } from './layout.ts';
 
@@ -74,7 +73,7 @@ function expressionOf(pattern: string): LayoutExpression | undefined {
   return date && names.includes('message') ? { source, names, date, needsWholeLines: true } : undefined;
 }
 
-const escapeLiteral = (text: string): string => escapeRegExp(text.replace(/\\([()])/g, '$1'));
+const escapeLiteral = (text: string): string => RegExp.escape(text.replace(/\\([()])/g, '$1'));
 
 /** If a class comes next, it marks the end of the part before it. */
 function lookaheadFor(nextConversion: string, textAfterNext: string): string {

@@ -1,4 +1,3 @@
-import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import { lookUp } from '../lookUp.ts';
 import { dateAt, type DateStyle, monthOf, type ParsedDate } from './dates.ts';
 
@@ -67,5 +66,5 @@ function regExpSourceOf(piece: string): string {
   if (/^(?:MMM|[Eaz])/.test(piece)) return String.raw`\d{0,2}\p{L}{1,9}(?!\p{L})`;
   if (/^[ZXx]/.test(piece)) return String.raw`(?:Z|[+-]\d\d(?::?\d\d)?)`;
   if (/^[a-zA-Z]/.test(piece)) return piece.length === 1 ? String.raw`\d{1,4}(?!\d)` : `\\d{${piece.length}}`;
-  return escapeRegExp(piece.replaceAll("'", ''));
+  return RegExp.escape(piece.replaceAll("'", ''));
 }

@@ -1,6 +1,5 @@
 import { cachedByText } from '../../log/cached.ts';
 import { type Fields, fieldsIn, isNameOf, namesOf } from '../../log/fieldNames.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { isSystemProgram, readSyslogLine } from '../../log/syslogHeader.ts';
 import {
   type LogCollector,
@@ -76,7 +75,7 @@ const asRelativePath = cachedByText((text) =>
  */
 export function learnJsonCollector(lines: readonly string[]): LogCollector {
   const messages = lines.flatMap((line) => lineOfFields(jsonValuesIn(line) ?? [], () => true) ?? []);
-  const sources = listsBy(messages, ({ source }) => source);
+  const sources = Map.groupBy(messages, ({ source }) => source);
   const verdicts = new Map([...sources].map(([source, own]) => [source, areLogLines(own)]));
   // A source may begin after these lines.
   const areAllWrapped = ![...verdicts.values()].includes(false);

@@ -1,4 +1,3 @@
-import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import { COLOUR_CODE } from '../../protocol/visibleText.ts';
 import { areLineIds, isSourceName } from './checkSources.ts';
 import type { LogCollector } from './collector.ts';
@@ -176,9 +175,9 @@ export class Prefix {
  * same last part, and any word up to a colon.
  */
 function sourceNamePattern(texts: ReadonlySet<string>): string {
-  const names = [...texts].slice(0, MAX_SOURCES).map(escapeRegExp);
+  const names = [...texts].slice(0, MAX_SOURCES).map((text) => RegExp.escape(text));
   const baseNames = new Set(
-    [...texts].slice(0, MAX_SOURCES).map((text) => escapeRegExp(text.replace(/^.*[/]/, ''))),
+    [...texts].slice(0, MAX_SOURCES).map((text) => RegExp.escape(text.replace(/^.*[/]/, ''))),
   );
   return [
     ...names,

@@ -1,4 +1,3 @@
-import { listsBy } from '../../log/listsBy.ts';
 import { type MarkdownBlock, markdownBlocks } from '../../markdown/blocks.ts';
 import { type PastedLine, slice } from '../paste/pastedLine.ts';
 import { restorePaste } from '../paste/restorePaste.ts';
@@ -137,7 +136,7 @@ class ExcerptCollector {
   }
 
   #end(): void {
-    for (const [source, lines] of listsBy(this.#lines, (line) => line.source))
+    for (const [source, lines] of Map.groupBy(this.#lines, (line) => line.source))
       this.#excerpts.push({ lines, host: source === undefined ? this.#host : hostOfFile(source) });
     this.#lines = [];
   }

@@ -28,8 +28,6 @@ const OTHER_TIMES = [
 /** The lines of a stack trace that the reader of Java's does not know, and those of a thread dump. */
 const TRACES = [
   /^(?:Caused by: )?(?:[\w$]{1,80}\.){0,12}[A-Z][\w$]{0,120}(?:Exception|Error)(?::|$)/,
-  // Druid abbreviates the names of its exceptions.
-  /^(?:Caused by: )?org\.apache\.druid\.[\w.]{1,80}\.[A-Z]{1,3}E: /,
   /^(?:kazoo\.(?:\w{1,40}\.){1,3}[A-Z]\w{1,80}(?::|$)|Traceback \(most recent call last\):$)/,
   /^File "[^"]{1,300}", line \d{1,9}(?:, in \S{1,100})?$/,
   /^at (?:[\w$.<>/@-]{1,300} ?\([^()]{0,300}\)|\/\S{1,300}:\d{1,9}:\d{1,9})$/,

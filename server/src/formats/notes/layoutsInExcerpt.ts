@@ -1,5 +1,5 @@
 import type { Dialect, FileHead } from '../../log/format.ts';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import {
   detect,
   detectAny,

@@ -1,4 +1,4 @@
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { clientReader } from '../clients/reader.ts';
 import { myidOn } from '../detect.ts';
 import { readLine } from '../paste/readLine.ts';

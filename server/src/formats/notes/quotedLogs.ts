@@ -1,5 +1,4 @@
 import type { LogPart } from '../../log/format.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { clientReader } from '../clients/reader.ts';
 import { detectAny, partsIn, type Recognised } from '../detect.ts';
 import { readLine } from '../paste/readLine.ts';
@@ -50,7 +49,7 @@ function asFile(lines: readonly CleanLine[], host: string | undefined): QuotedLo
   if (parts.length === 0) return [{ host, lines, recognition }];
   // Several parts may accept a line that only continues a record.
   let last: LogPart | undefined;
-  const byPart = listsBy(lines, ({ text }) => {
+  const byPart = Map.groupBy(lines, ({ text }) => {
     if (!last?.isOwn(text)) last = parts.find(({ isOwn }) => isOwn(text));
     return last;
   });

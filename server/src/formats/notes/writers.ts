@@ -1,4 +1,3 @@
-import { listsBy } from '../../log/listsBy.ts';
 import { USUAL_DISORDER_MS } from '../../log/tolerances.ts';
 import { myidOn, ServerAttribution } from '../detect.ts';
 import { readLine } from '../paste/readLine.ts';
@@ -66,7 +65,10 @@ function splitAtStepsBack(records: readonly QuotedRecord[]): (readonly QuotedRec
 function splitByIdField(records: readonly QuotedRecord[]): (readonly QuotedRecord[])[] {
   if (!records.some(({ text }) => /\[myid:\d/.test(text))) return [records];
   return [
-    ...listsBy(records, ({ text }) => /^\S+ \S+ - [A-Z]{4,5} /.test(text) && !text.includes('myid')).values(),
+    ...Map.groupBy(
+      records,
+      ({ text }) => /^\S+ \S+ - [A-Z]{4,5} /.test(text) && !text.includes('myid'),
+    ).values(),
   ];
 }
 
@@ -82,7 +84,7 @@ function splitByMyid(records: readonly QuotedRecord[]): (readonly QuotedRecord[]
   const servers = new ServerAttribution();
   for (const { text } of records) servers.add(text);
   const names = alternates ? servers.names : withNeighbours(servers.names);
-  return [...listsBy(records.keys(), (at) => names[at]).values()].map((own) =>
+  return [...Map.groupBy(records.keys(), (at) => names[at]).values()].map((own) =>
     own.flatMap((at) => records[at] ?? []),
   );
 }

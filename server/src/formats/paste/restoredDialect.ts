@@ -1,5 +1,5 @@
 import type { Dialect } from '../../log/format.ts';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import type { Token } from '../../log/token.ts';
 import { type LineMapping, mappedDialect } from '../mappedDialect.ts';
 import { ownLinesOnly } from '../ownLinesOnly.ts';

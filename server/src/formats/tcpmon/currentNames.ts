@@ -1,5 +1,4 @@
 import type { Field } from './field.ts';
-import { merged } from '../../log/merged.ts';
 import { fieldsOf } from './fields.ts';
 import type { Measurement, NameValue } from './sample.ts';
 
@@ -72,13 +71,13 @@ export const fieldOf = (measurement: Measurement, name: string): Field | undefin
 export function toCurrentValue(pair: NameValue): NameValue {
   const { name, value } = pair;
   const currentName = NET_NAMES.get(name);
-  if (currentName !== undefined) return merged(pair, { name: currentName, original: name });
+  if (currentName !== undefined) return { ...pair, name: currentName, original: name };
   const state = name === 'State' && /^\d{1,2}$/.test(value) ? STATE_NAMES[Number(value)] : undefined;
-  return state === undefined ? pair : merged(pair, { value: state, original: value });
+  return state === undefined ? pair : { ...pair, value: state, original: value };
 }
 
 /** Converts a tag to its current name. */
 export function toCurrentTag(pair: NameValue): NameValue {
   const name = TAG_NAMES.get(pair.name);
-  return name === undefined ? pair : merged(pair, { name, original: pair.name });
+  return name === undefined ? pair : { ...pair, name, original: pair.name };
 }

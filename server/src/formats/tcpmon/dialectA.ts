@@ -1,6 +1,5 @@
 import { SPACE, matchesAt } from '../../log/ascii.ts';
 import { NO_STAMP } from '../../log/instant.ts';
-import { merged } from '../../log/merged.ts';
 import { toCurrentTag, toCurrentValue } from './currentNames.ts';
 import { epochAt, epochOf, precisionOf, textEnd } from './epoch.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
@@ -45,7 +44,7 @@ export const syntaxA: ExportSyntax = {
         start,
         // The text before the tags differs on every line, but a socket's tags repeat.
         tags: shiftTags(readTags(line.slice(start, stampSpace), measurement, 0, stampSpace - start), start),
-        values: [toCurrentValue(merged(name, { value: line.slice(valueSpace + 1, end), valueRange }))],
+        values: [toCurrentValue({ ...name, value: line.slice(valueSpace + 1, end), valueRange })],
         stamp,
         stampStart: stampSpace + 1,
         stampEnd: valueSpace,

@@ -1,6 +1,5 @@
 import { SPACE, matchesAt } from '../../log/ascii.ts';
 import { NO_STAMP } from '../../log/instant.ts';
-import { merged } from '../../log/merged.ts';
 import { restoreUnderscoredAddress } from './address.ts';
 import { toCurrentValue } from './currentNames.ts';
 import { shiftTags, openTsdbTags } from './dialectA.ts';
@@ -44,7 +43,7 @@ export const syntaxB: ExportSyntax = {
         start,
         // The text before the tags differs on every line, but a socket's tags repeat.
         tags: shiftTags(readTags(line.slice(start, end), measurement, 0, end - start), start),
-        values: [toCurrentValue(merged(name, { value: line.slice(stampEnd + 1, valueEnd), valueRange }))],
+        values: [toCurrentValue({ ...name, value: line.slice(stampEnd + 1, valueEnd), valueRange })],
         stamp,
         stampStart: nameEnd + 1,
         stampEnd,

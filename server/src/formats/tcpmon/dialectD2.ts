@@ -1,4 +1,3 @@
-import { merged } from '../../log/merged.ts';
 import { isBareValue, isBrokenTimer, hasProcessTag, tokensBetweenSamples } from './dialectD.ts';
 import { lineProtocolParser, LINE_PREFIXES, tagsWithProcess } from './dialectF.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
@@ -30,5 +29,5 @@ const tagsOf: TagReader = (line, measurement, start, end) =>
       /(^|;)cmd=(.{0,255}?),pid=(\d{1,20}),fd=(\d{1,20})/g,
       '$1cmd:$2;pid:$3;fd:$4',
     );
-    return value === '' ? [] : [merged(pair, { value, original })];
+    return value === '' ? [] : [{ ...pair, value, original }];
   });

@@ -1,4 +1,3 @@
-import { merged } from '../../log/merged.ts';
 import { lineProtocolParser } from './dialectF.ts';
 import type { ExportSyntax } from './exportSyntax.ts';
 import { lineProtocolStampFinder, type LinePrefixes, type TagReader } from './lineProtocol.ts';
@@ -58,9 +57,9 @@ function indexOfUnescaped(line: string, wanted: string, from: number, end: numbe
  */
 function toDialectFValue(pair: NameValue): NameValue {
   const { value } = pair;
-  if (/^-?\d+[ui]$/.test(value)) return merged(pair, { value: value.slice(0, -1), original: value });
+  if (/^-?\d+[ui]$/.test(value)) return { ...pair, value: value.slice(0, -1), original: value };
   if (value === 'true' || value === 'false')
-    return merged(pair, { value: value === 'true' ? '1' : '0', original: value });
+    return { ...pair, value: value === 'true' ? '1' : '0', original: value };
   if (!/^-?\d+(?:\.\d+)?e[+-]?\d+$/.test(value)) return pair;
-  return merged(pair, { value: String(Number(value)), original: value });
+  return { ...pair, value: String(Number(value)), original: value };
 }

@@ -1,6 +1,5 @@
 import { EQUALS, SPACE, matchesAt } from '../../log/ascii.ts';
 import { NO_STAMP, type Stamp } from '../../log/instant.ts';
-import { merged } from '../../log/merged.ts';
 import { epochAt, epochOf, type Precision, precisionOf, textEnd } from './epoch.ts';
 import type { Measurement, NameValue } from './sample.ts';
 
@@ -34,7 +33,7 @@ export interface ProtocolParts extends LineEnd {
 export function parseParts(line: string, linePrefixes: LinePrefixes): ProtocolParts | undefined {
   const end = parseLineEnd(line);
   const opening = end && findMeasurement(line, end.fieldSpace, linePrefixes);
-  return opening && merged(opening, end);
+  return opening && { ...opening, ...end };
 }
 
 /** Parses the field and timestamp at the end of a line. Undefined if they are missing. */

@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import type { Section } from '../../log/format.ts';
-import { merged } from '../../log/merged.ts';
 import type { Fields, FieldValue, LogRecord } from '../../log/record.ts';
 import type { SeriesChange, ChangeTracker } from './changeTracker.ts';
 import {
@@ -48,7 +47,7 @@ export function recordsOf(section: Section, parse: Parser, tracker: ChangeTracke
       records.push(...lateRecord(position, change));
     const { extraFields, ...description } = describeSample(sample, subjectText, lineChanges);
     const fields = Object.assign(fieldsOfSample(sample), extraFields);
-    records.push(merged(position, { stamp: sample.stamp, ...description, fields }));
+    records.push({ ...position, stamp: sample.stamp, ...description, fields });
     end = i - 1;
   }
   return records.reverse();

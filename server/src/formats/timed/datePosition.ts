@@ -1,4 +1,3 @@
-import { escapeRegExp } from '../../log/escapeRegExp.ts';
 import type { DayOrder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
 import { readSyslogLine } from '../../log/syslogHeader.ts';
@@ -226,7 +225,7 @@ function firstOffset(group: readonly DateMatch[], style: DateStyle): number | un
 function dateExpression({ before, start }: DateMatch, group: readonly DateMatch[], style: DateStyle): RegExp {
   const prefix = group.every((date) => date.start === start)
     ? `.{${start}}`
-    : `.{0,${MAX_DATE_COLUMN}}?${escapeRegExp(before)}`;
+    : `.{0,${MAX_DATE_COLUMN}}?${RegExp.escape(before)}`;
   return new RegExp(`^(${prefix})(${style.source})`, 'su');
 }
 

@@ -1,7 +1,6 @@
 import { inEveryLanguage } from '../../zookeeper/exceptions/systemErrors.ts';
 import { TAB } from '../../log/ascii.ts';
 import { type Catalogue, type ScanMode, type SearchText, THREAD_DUMP } from '../../log/catalogue.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { writerOfHeader } from '../unparsedLines.ts';
 import { catalogue, SCANNED_EXCEPTIONS } from './catalogue/index.ts';
 import type { CatalogueRow } from './catalogue/row.ts';
@@ -43,13 +42,13 @@ const implies = (longer: SearchText, shorter: SearchText): boolean =>
  * message finds its lines.
  */
 function textsOfRows(rows: readonly CatalogueRow[]): SearchText[] {
-  const needed = [...listsBy(rows, ({ kind }) => kind).values()].flatMap((group) => {
+  const needed = [...Map.groupBy(rows, ({ kind }) => kind).values()].flatMap((group) => {
     const texts = group.flatMap(textsOfRow);
     return texts.filter(
       (text) => !texts.some((other) => other.text.length < text.text.length && implies(text, other)),
     );
   });
-  return [...listsBy(needed, ({ text }) => text)].map(([text, group]) => ({
+  return [...Map.groupBy(needed, ({ text }) => text)].map(([text, group]) => ({
     text,
     names: [...new Set(group.flatMap(({ names }) => names))],
     mode: group.map(({ mode }) => mode).reduce(widerMode),

@@ -1,5 +1,5 @@
 import { hostActivity } from '../hostActivity.ts';
-import { addTo } from '../listsBy.ts';
+import { addTo } from '../lists.ts';
 import { keyOf, Shape, type Words } from './shape.ts';
 
 /** What is known of a template when its varying words are searched for. */

@@ -1,6 +1,5 @@
 import type { Dialect, HeaderFinder } from '../../log/format.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
-import { merged } from '../../log/merged.ts';
 import type { ByteSource } from '../source/byteSource.ts';
 import { eachLine, type LineVisitor } from '../text/lines.ts';
 import type { TaskControl } from '../yielder.ts';
@@ -177,8 +176,10 @@ export function timeIndexOf(rows: ArrayLike<number>, size: number, lineCount: nu
 }
 
 /** Adds the range over all blocks. */
-export const withRange = (columns: Omit<TimeIndex, 'range'>): TimeIndex =>
-  merged(columns, { range: rangeOf(columns) });
+export const withRange = (columns: Omit<TimeIndex, 'range'>): TimeIndex => ({
+  ...columns,
+  range: rangeOf(columns),
+});
 
 function rangeOf({ min, max }: Pick<TimeIndex, 'min' | 'max'>): TimeIndex['range'] {
   let from = Infinity;

@@ -4,7 +4,6 @@ import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { fileOf } from '../../files/partAt.ts';
 import { alreadyRead, readOnce } from '../../files/passResults.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
 import { type ClientLines, MAX_LINES } from '../../passes/clientLines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -50,13 +49,13 @@ export async function findApplications(
   const parts = originals.length > 0 ? originals : clientLogs;
   if (parts.length === 0) return [];
   const clientLogSet = new Set(parts.map(({ log }) => log));
-  const logsByFolder = listsBy(
+  const logsByFolder = Map.groupBy(
     logs.filter((log) => !clientLogSet.has(log)),
     folderOf,
   );
   const serverFiles = nonLogFiles.filter(({ uri }) => SERVER_FILE.test(uri));
   const serverFolders = new Set(serverFiles.map(({ uri }) => serverFolderOf(uri)));
-  return [...listsBy(parts, ({ log }) => folderOf(log))].flatMap(([folder, inFolder]) => {
+  return [...Map.groupBy(parts, ({ log }) => folderOf(log))].flatMap(([folder, inFolder]) => {
     const siblings = logsByFolder.get(folder) ?? [];
     const gcLogs = siblings.filter(({ dialect }) => dialect.hasPauses);
     const isOnServerHost =
@@ -64,7 +63,7 @@ export async function findApplications(
       (gcLogs.length > 0 && ZOOKEEPER_NAME.test(basename(folder))) ||
       gcLogs.some((log) => ZOOKEEPER_NAME.test(stemOf(log))) ||
       inFolder.some(({ log }) => serverFolders.has(serverFolderOf(log.uri)));
-    const programs = [...listsBy(inFolder, ({ log }) => stemOf(log))];
+    const programs = [...Map.groupBy(inFolder, ({ log }) => stemOf(log))];
     const isNamedAfter = (gcLog: LogFile, stem: string): boolean =>
       !ZOOKEEPER_NAME.test(stemOf(gcLog)) &&
       wordsOf(stem).every((word) => wordsOf(stemOf(gcLog)).includes(word));
@@ -126,10 +125,10 @@ async function readClientLogs(
     (log) => !isRead(log) && (log.size <= MAX_COMPRESSED_BYTES || log.compressed?.isUnpacked() !== false),
   );
   // The logs that share a file are searched together.
-  const files = [...listsBy(unread, ({ uri }) => fileOf(uri)).values()];
+  const files = [...Map.groupBy(unread, ({ uri }) => fileOf(uri)).values()];
   const affordable = new Set(takeWithin(files, MAX_TOTAL_BYTES, (parts) => parts.at(-1)?.size ?? 0).flat());
   const candidates = all.filter((log) => readAll || isRead(log) || affordable.has(log));
-  const series = [...listsBy(candidates, (log) => `${folderOf(log)}\n${stemOf(log)}`).values()];
+  const series = [...Map.groupBy(candidates, (log) => `${folderOf(log)}\n${stemOf(log)}`).values()];
   const parts = (await mapConcurrently(series, CONCURRENCY, readRotated)).flat();
   const byLog = new Map(parts.map((part) => [part.log, part]));
   return candidates

@@ -2,7 +2,7 @@ import { basename, dirname } from 'node:path';
 import type { LogFile } from '../../files/logFile.ts';
 import type { Origin } from '../../grouping/origins.ts';
 import { cached } from '../../log/cached.ts';
-import { addTo, listsBy, only } from '../../log/listsBy.ts';
+import { addTo, only } from '../../log/lists.ts';
 import type { DatedClientLine } from '../../passes/clientLines.ts';
 import type { Copies } from '../copies/distinctLogs.ts';
 import { stemOf } from '../origin.ts';
@@ -75,7 +75,7 @@ export function findProcesses(
     for (const id of ids) if (!bySession.has(id)) bySession.set(id, { source, process });
   }
   const read = new Set(applications.flatMap(({ parts }) => parts.map(({ log }) => log.uri)));
-  const quiet = listsBy(
+  const quiet = Map.groupBy(
     otherLogs.filter(({ uri }) => !read.has(uri)),
     (log) => byName.get(keyOf(log)),
   );

@@ -1,5 +1,5 @@
 import { countBelow } from '../../log/bisect.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { type Interval, shift } from '../../log/instant.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
 import type { DatedTable } from '../sessions/creatorRoles.ts';
@@ -78,7 +78,7 @@ function matchRefusals(
     })
     .sort((a, b) => a.at - b.at);
   const times = refusals.map(({ at }) => at);
-  return listsBy(expired, (session) => {
+  return Map.groupBy(expired, (session) => {
     const { at, resolutionMs, server = '' } = expiryOf(session) as ClientEvent;
     const myid = ensemble.addresses.serverAt(server)?.myid;
     const within = (ms: number): typeof refusals =>

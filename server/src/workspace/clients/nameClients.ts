@@ -3,7 +3,7 @@ import { folderOwnerOf } from '../../files/genericFolder.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { withoutDomain } from '../../grouping/hostWords.ts';
 import { isGenericProgram, type Origin, originId } from '../../grouping/origins.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { workloadOf } from '../../zookeeper/kubernetes/podNames.ts';
 import { programAmong } from '../../zookeeper/programs/index.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
@@ -38,8 +38,8 @@ export function nameClients(
   origins: ReadonlyMap<string, Origin>,
   nameOf: (uri: string) => string,
 ): NamedProcess[] {
-  const byHost = listsBy([...origins], ([, { host }]) => host);
-  const byShortName = listsBy(byHost.keys(), shortHost);
+  const byHost = Map.groupBy([...origins], ([, { host }]) => host);
+  const byShortName = Map.groupBy(byHost.keys(), shortHost);
   const shortened = (host: string): string =>
     (byShortName.get(shortHost(host)) ?? []).every((other) => other === host || other === shortHost(host))
       ? shortHost(host)
@@ -96,11 +96,11 @@ export function nameClients(
     return log.dialect.hasPauses ? program === 'zookeeper' : program === undefined || isCentral;
   };
   const choices = processes.map((process) => ({ process, ...choicesOf(process) }));
-  const uses = listsBy(
+  const uses = Map.groupBy(
     choices.flatMap(({ names }) => [...new Set(names)]),
     (name) => name,
   );
-  const byFileName = listsBy(choices, ({ names }) => names[1]);
+  const byFileName = Map.groupBy(choices, ({ names }) => names[1]);
   const chosen = choices.map(({ process, host, names, origins: candidates, shortName }) => {
     // Of `store/store.log` and `store/backup.log`, the first keeps the program's name.
     const at = names.findIndex(
@@ -115,7 +115,7 @@ export function nameClients(
     const withoutHost = origin && program ? processName({ ...origin, program, isOnlyHost: true }) : preferred;
     return { process, host, id, preferred, withoutHost, options: [preferred, spelled] };
   });
-  const nameUses = listsBy(
+  const nameUses = Map.groupBy(
     chosen.flatMap(({ options }) => [...new Set(options)]),
     (name) => name,
   );

@@ -6,7 +6,6 @@ import { countBelow } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
 import { type Clock, type ClockError, correctedClock } from '../../log/clock.ts';
 import { instant, type Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { ClientLines } from '../../passes/clientLines.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -162,7 +161,7 @@ function withRemainder(known: ClientNotice[], other: ClientNotice[]): ClientNoti
   // A syslog makes a record of each line of an exception, so the kinds of a library's events may differ.
   const keyOf = (line: ClientNotice): string =>
     line.library && !isNotice(line) ? line.library : `${line.kind} ${line.code} ${line.reaction}`;
-  const periods = new Map(Array.from(listsBy(known, keyOf), ([key, lines]) => [key, periodsOf(lines)]));
+  const periods = new Map(Array.from(Map.groupBy(known, keyOf), ([key, lines]) => [key, periodsOf(lines)]));
   const established = new Set(
     known.flatMap(({ kind, session }) => (kind === 'established' ? [session] : [])),
   );
@@ -186,7 +185,7 @@ const isNear = ({ starts, ends }: Periods, at: number): boolean =>
   countBelow(starts, at + CLOCK_TOLERANCE_MS) > countBelow(ends, at - CLOCK_TOLERANCE_MS);
 
 const rotationsIn = cached((byUri: ReadonlyMap<string, DatedLog>) =>
-  listsBy([...byUri.values()], ({ log }) => rotationKey(log)),
+  Map.groupBy([...byUri.values()], ({ log }) => rotationKey(log)),
 );
 
 const NOTICES = new Set<ClientNotice['kind']>([

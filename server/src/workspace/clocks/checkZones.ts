@@ -4,7 +4,6 @@ import { firstStampOf } from '../../files/archives/archivedLog.ts';
 import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { type Clock, localClock, type ZoneSource } from '../../log/clock.ts';
 import type { Span, Stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { systemZone } from '../../log/zone.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import { jvmRunOf } from '../nodes/jvmRuns.ts';
@@ -42,7 +41,7 @@ export async function checkBorrowedZones(
   if (borrowed.size === 0) return changed;
   const fitOf = fitFinder(offsets);
   // The servers move together, so that a quiet one does not stay behind.
-  const groups = listsBy([...borrowed], ([log, { zone }]) =>
+  const groups = Map.groupBy([...borrowed], ([log, { zone }]) =>
     isFromOtherProgram(log) || !zone.assumed ? rotationKey(log) : zone.name,
   );
   const checked = [];
@@ -96,7 +95,7 @@ function fitFinder(offsets: Offsets): (parts: readonly LogFile[], clock: Clock) 
     );
   const all = [...offsets.keys()];
   const gcLogs = all.filter(({ dialect }) => dialect.hasPauses);
-  const gcLogsByFolder = listsBy(gcLogs, folderOf);
+  const gcLogsByFolder = Map.groupBy(gcLogs, folderOf);
   const [ofAll, ofGcLogs, ofOthers] = [all, gcLogs, all.filter(({ dialect }) => !dialect.hasPauses)].map(
     spanOf,
   );

@@ -6,7 +6,6 @@ import { withoutDomain } from '../../grouping/hostWords.ts';
 import { type Clock, localClock, type TimeDoubt, type ZoneSource } from '../../log/clock.ts';
 import { foldsBetween } from '../../log/folds.ts';
 import { type Span, type Stamp, stamp } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import { possibleOffsetsOf } from '../../protocol/times/zoneNames.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
@@ -85,7 +84,7 @@ export async function dateOtherLogs(
   const referenceTime = references[0]?.to ?? 0;
   const names = nodeNames(all);
   const nameOf = ({ path = '' }: LogFile): string | undefined => names.get(path);
-  const serversByHost = listsBy(
+  const serversByHost = Map.groupBy(
     serverLogs.filter(
       ({ log, clock }) => nameOf(log) && !clock.zone.assumed && log.dialect.timeBase === 'local',
     ),
@@ -128,7 +127,7 @@ export async function dateOtherLogs(
     !log.isOwn &&
     (clock.zone.assumed || (clock.zoneSpan !== undefined && serverFolders.has(folderOf(log))));
   const dated = new Map(withClocks(ordered).map((entry) => [entry.log.uri, orFallback(entry)]));
-  for (const parts of listsBy(placed, ({ log }) => rotationKey(log)).values()) {
+  for (const parts of Map.groupBy(placed, ({ log }) => rotationKey(log)).values()) {
     const isKnown = parts.every(({ log }) => continued.has(log) || !isLargeArchive(log));
     const offsets = [...possibleOffsetsOf(parts[0]?.log.dialect.zoneAbbreviation), ...usedOffsets];
     const found = isKnown && parts.every(isGuess) ? doubtOf(parts, serverSpans, offsets) : undefined;
@@ -157,7 +156,7 @@ async function settleDayOrders(
 ): Promise<Map<string, SettledLog>> {
   const open = logs.filter(({ dialect }) => dialect.dayOrders);
   const continued = continuedArchives(open);
-  const settled = await mapConcurrently([...listsBy(open, rotationKey).values()], CONCURRENCY, (parts) =>
+  const settled = await mapConcurrently([...Map.groupBy(open, rotationKey).values()], CONCURRENCY, (parts) =>
     settleDayOrder(parts, servers, (log) => continued.has(log) || isLargeArchive(log)),
   );
   return new Map(settled.flat().map((entry) => [entry.log.uri, entry]));
@@ -168,7 +167,7 @@ const folderOf = ({ path, uri }: LogFile): string => serverFolderOf(path ?? uri)
 /** Returns the time that each log covers with its rotated files. */
 async function spansOfRotations(logs: readonly LogWithClock[]): Promise<Span[]> {
   const continued = continuedArchives(logs.map(({ log }) => log));
-  const rotations = [...listsBy(logs, ({ log }) => rotationKey(log)).values()];
+  const rotations = [...Map.groupBy(logs, ({ log }) => rotationKey(log)).values()];
   const spans = await mapConcurrently(rotations, CONCURRENCY, async (parts) => {
     const times: number[] = [];
     for (const part of parts) {
@@ -267,7 +266,7 @@ function usualZone(logs: readonly LogFile[], clocks: ReadonlyMap<string, Clock>)
     dialect.timeBase === 'local' ? (clocks.get(uri)?.zone ?? []) : [],
   );
   const known = zones.filter(({ assumed }) => !assumed);
-  const byName = listsBy(known.length > 0 ? known : zones, ({ name }) => name);
+  const byName = Map.groupBy(known.length > 0 ? known : zones, ({ name }) => name);
   const zone = [...byName.values()].sort((a, b) => b.length - a.length)[0]?.[0];
   if (!zone || zone.assumed) return zone;
   return {

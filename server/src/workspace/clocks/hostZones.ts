@@ -4,7 +4,7 @@ import { foldersFrom, serverFolderOf } from '../../files/genericFolder.ts';
 import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Clock, ZoneSource } from '../../log/clock.ts';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import { type Offsets, writtenZone } from './writtenOffsets.ts';
 
 export type HostZone = ZoneSource & Pick<Clock, 'zoneSpan' | 'isFromHost'>;

@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import type { TimeDoubt } from '../../log/clock.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
 import type { Ensemble } from '../nodes/ensemble.ts';
@@ -69,7 +68,7 @@ const isQuietHostLog = ({ log, doubt }: DoubtedLog, snapshot: Snapshot): boolean
 export async function timeNotes(snapshot: Snapshot, isTerse = false): Promise<string[]> {
   const namesOf = (logs: readonly LogWithClock[]): string =>
     shortList([...new Set(logs.map(({ log }) => snapshot.nameOf(log.uri)))]);
-  const groups = listsBy(
+  const groups = Map.groupBy(
     (await doubtedLogs(snapshot)).filter((doubted) => !(isTerse && isQuietHostLog(doubted, snapshot))),
     (doubted) => noteOf(doubted, ''),
   );
@@ -82,7 +81,7 @@ export async function timeNotes(snapshot: Snapshot, isTerse = false): Promise<st
       (dated) => dated.clock.ambiguities?.map((note) => ({ ...dated, note })) ?? [],
     ),
   ];
-  for (const [note, logs] of listsBy(ambiguous, (entry) => entry.note))
+  for (const [note, logs] of Map.groupBy(ambiguous, (entry) => entry.note))
     notes.push(t('In {0}, {1}.', namesOf(logs), note));
   return notes;
 }

@@ -4,7 +4,7 @@ import { cachedByKey } from '../../log/cached.ts';
 import { type Clock, localClock, utcClock } from '../../log/clock.ts';
 import { type Fold, foldsBetween, mayFold } from '../../log/folds.ts';
 import { type Stamp, stamp } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { StepSearch } from '../../passes/clockSteps.ts';
 import { ZONE_STEP_MS } from '../../protocol/units.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';

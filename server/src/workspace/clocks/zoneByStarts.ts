@@ -5,7 +5,7 @@ import type { Attachment } from '../../files/attachment.ts';
 import { foldersFrom } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { BANNER_MS, CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { offsetMinutes, systemZone } from '../../log/zone.ts';
 import { MINUTE_MS } from '../../protocol/units.ts';
@@ -27,7 +27,7 @@ export function markDescribed(logs: readonly LogFile[], files: readonly Unusable
     attachment?.kind === 'kubernetes' || attachment?.kind === 'docker' ? attachment : [],
   );
   if (descriptions.length === 0) return;
-  const byFolder = listsBy(descriptions, ({ path }) => path && dirname(path));
+  const byFolder = Map.groupBy(descriptions, ({ path }) => path && dirname(path));
   for (const log of logs) {
     const folders = log.path === undefined ? [] : foldersFrom(dirname(log.path)).slice(0, 2);
     log.descriptions = folders.flatMap((folder) => byFolder.get(folder) ?? []);

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import type { LogFile } from '../../files/logFile.ts';
 import { type Clock, localClock } from '../../log/clock.ts';
-import { addTo, listsBy } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import { ZONE_STEP_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { nodeNames } from '../nodes/nodeNames.ts';
@@ -28,7 +28,7 @@ export async function withZonesByTransactions(
   if (transactions.length === 0) return clocks;
   const names = nodeNames(logs);
   const nodeOf = ({ path = '' }: LogFile): string | undefined => names.get(path);
-  const transactionsOf = listsBy(transactions, nodeOf);
+  const transactionsOf = Map.groupBy(transactions, nodeOf);
   const isAssumed = (log: LogFile): boolean =>
     !log.recognition.format.isGeneric &&
     log.dialect.timeBase === 'local' &&

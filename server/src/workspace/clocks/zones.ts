@@ -7,7 +7,7 @@ import { fileOf } from '../../files/partAt.ts';
 import { withoutCopyMark } from '../../grouping/hostWords.ts';
 import { cached, cachedByArguments } from '../../log/cached.ts';
 import { type Clock, localClock, utcClock, type ZoneSource } from '../../log/clock.ts';
-import { addTo, listsBy } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import { systemZone } from '../../log/zone.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { collectedZone } from '../collections.ts';
@@ -201,12 +201,12 @@ class ZoneEvidence {
     this.#seriesInUtc = new Set(all.filter(({ recognition }) => recognition.statesUtc).map(rotationKey));
     this.#offsets = offsets;
     this.hosts = new HostZones(offsets);
-    this.#inFile = listsBy(
+    this.#inFile = Map.groupBy(
       logs.filter(({ uri }) => uri.includes('#')),
       ({ uri }) => fileOf(uri),
     );
     this.#nodes = nodes;
-    for (const [logFolder, folderLogs] of listsBy(logs, ({ path }) => path && dirname(path)))
+    for (const [logFolder, folderLogs] of Map.groupBy(logs, ({ path }) => path && dirname(path)))
       for (const folder of foldersFrom(logFolder)) addTo(this.#logsBelow, folder, folderLogs);
     for (const log of logs) {
       const node = nodes.get(log.uri);

@@ -2,7 +2,6 @@ import { basename, dirname } from 'node:path';
 import { isFromOtherProgram, type LogFile } from '../../files/logFile.ts';
 import { withoutCopyMark } from '../../grouping/hostWords.ts';
 import { cached, cachedByArguments, cachedByKey } from '../../log/cached.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import { withinDecompressionLimit } from '../nodes/ensemble.ts';
@@ -63,13 +62,13 @@ export function findCopies(files: Files): Promise<Copies> {
 /** Leaves out the daily reports that are the only one of their host and day, since reading them is costly. */
 function withoutSingleReports(logs: readonly LogFile[]): LogFile[] {
   const keyOf = ({ dialect, stated }: LogFile): string => `${stated?.host} ${dialect.day?.from}`;
-  const byDay = listsBy(logs, keyOf);
+  const byDay = Map.groupBy(logs, keyOf);
   return logs.filter((log) => !log.dialect.day || byDay.get(keyOf(log))?.length !== 1);
 }
 
 const decide = cachedByArguments(async (logs: readonly LogFile[], settings: Settings): Promise<Copies> => {
   const links = await findLinks(await findCandidates(logs, settings));
-  const folders = listsBy(logs, ({ uri }) => dirname(uri));
+  const folders = Map.groupBy(logs, ({ uri }) => dirname(uri));
   const merits = cached((candidate: Candidate): number[] => {
     const { uri, path = '', compressed, isOwn } = candidate.log;
     return [

@@ -2,7 +2,6 @@ import type { LogFile } from '../../files/logFile.ts';
 import { LF } from '../../log/ascii.ts';
 import type { HeaderFinder } from '../../log/format.ts';
 import type { Span } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { DAY_MS, ZONE_STEP_MS } from '../../protocol/units.ts';
 import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import { byteOrderMark } from '../../reading/text/lines.ts';
@@ -94,7 +93,7 @@ export class Block {
 
   /** Returns the lines that may have a key, each only once. Most blocks are asked for a few keys. */
   #takeLinesLike(key: string): number[] {
-    const unindexed = (this.#unindexed ??= listsBy(this.lines.keys(), (index) => {
+    const unindexed = (this.#unindexed ??= Map.groupBy(this.lines.keys(), (index) => {
       const line = this.lines[index] ?? '';
       return line.startsWith('{') || line.endsWith('}') ? '' : endOf(line);
     }));

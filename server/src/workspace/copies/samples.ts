@@ -2,7 +2,7 @@ import type { LogFile } from '../../files/logFile.ts';
 import { searchPart } from '../../files/passResults.ts';
 import { myidOn } from '../../files/serversInFile.ts';
 import { cached } from '../../log/cached.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { ByteSource } from '../../reading/source/byteSource.ts';
 import { Block, type Extent, timeIn } from './logLines.ts';
 

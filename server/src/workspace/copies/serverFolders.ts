@@ -3,7 +3,6 @@ import { dirname, sep } from 'node:path';
 import { foldersFrom } from '../../files/genericFolder.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
 import { cached, cachedByText } from '../../log/cached.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { linesOf } from './compareLogs.ts';
 import { PROCESS_ID, type Sample } from './samples.ts';
 
@@ -39,7 +38,7 @@ function createFolderLookup(samples: readonly Sample[]): (folder: string) => Ser
     if (path === undefined || !dialect.catalogue) return [];
     return foldersFrom(dirname(path)).map((folder) => ({ folder, sample }));
   });
-  const byFolder = listsBy(placed, ({ folder }) => folder);
+  const byFolder = Map.groupBy(placed, ({ folder }) => folder);
   const describe = cachedByText((folder): ServerFolder => {
     const logs = byFolder.get(folder) ?? [];
     return {

@@ -4,7 +4,6 @@ import { whyTooLargeToExtract } from '../../files/archives/archivedLog.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { areSame } from '../../log/cached.ts';
 import type { Clock, ZoneSource } from '../../log/clock.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { buildTimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { withAssumedYears } from '../clocks/years.ts';
@@ -76,14 +75,14 @@ async function dateAll(
 ): Promise<LogFile[]> {
   const datedByUri = new Map<string, LogFile>();
   // Only a log with dates, in a format that recognises process starts and exits (`stepAt`), can date another.
-  const serverLogs = listsBy(
+  const serverLogs = Map.groupBy(
     logs.filter((log) => log.dialect.stepAt && isDated(log)),
     nodeOf,
   );
   // A server may have been collected twice. The copies of a run must not compete for its start.
   const names = nodeNames(logs);
   const folderOf = ({ path, uri }: LogFile): string => (path ? (names.get(path) ?? dirname(path)) : uri);
-  for (const group of listsBy(undated, (log) => `${nodeOf(log)}\n${folderOf(log)}`).values()) {
+  for (const group of Map.groupBy(undated, (log) => `${nodeOf(log)}\n${folderOf(log)}`).values()) {
     const [first] = group;
     if (!first) continue;
     const node = nodeOf(first);

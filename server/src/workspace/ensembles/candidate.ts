@@ -10,7 +10,7 @@ import {
   identityOf,
   shareHost,
 } from '../../grouping/identity.ts';
-import { addTo, listsBy, only } from '../../log/listsBy.ts';
+import { addTo, only } from '../../log/lists.ts';
 import type { LocatedFact } from '../../log/server.ts';
 import type { ClusterFile } from '../nodes/clusterFiles.ts';
 import { activityIn, type LogFacts } from '../nodes/logFacts.ts';
@@ -98,7 +98,7 @@ export function firstCandidates(
   logs: readonly LogFile[],
   { factsByLog, files }: Pick<Roster, 'factsByLog' | 'files'>,
 ): Candidate[] {
-  const filesByFolder = listsBy(files, ({ path }) => serverFolderOf(path));
+  const filesByFolder = Map.groupBy(files, ({ path }) => serverFolderOf(path));
   const serverLogs = logs.flatMap((log): ServerLog[] => {
     const facts = factsByLog.get(log.uri);
     const activity = activityIn(log, factsByLog);
@@ -118,14 +118,14 @@ export function firstCandidates(
     const identity = identityOf(facts.facts);
     return [{ uri: log.uri, location, folder, myid, isStandalone, activity, identity, facts, serverList }];
   });
-  const rotations = listsBy(withoutForeignLists(serverLogs), ({ location, myid }) => {
+  const rotations = Map.groupBy(withoutForeignLists(serverLogs), ({ location, myid }) => {
     const [path = '', part] = location.split('#');
     return [dirname(path), rotationStem(path.slice(dirname(path).length)), part, myid].join('\n');
   });
   return [...rotations.values()].flatMap((parts) => {
     // `wget` numbers its downloads like rotated files.
     const first = parts.find(({ identity }) => identity.hostNames.length > 0);
-    const byHost = listsBy(parts, ({ identity }) =>
+    const byHost = Map.groupBy(parts, ({ identity }) =>
       first && areUnrelated(first.identity, identity) ? identity.hostNames[0] : undefined,
     );
     return [...byHost.values()].map((ofHost) => new Candidate(ofHost));

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import type { Yielder } from '../../reading/yielder.ts';
 import type { Candidate } from './candidate.ts';
 import { compare, type CandidateComparison } from './compare.ts';

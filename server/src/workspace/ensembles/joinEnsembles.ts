@@ -1,5 +1,5 @@
 import { orBackupUri } from '../../files/captures/dataFileUris.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { DatedLog } from '../clocks/datedLogs.ts';
 import { AddressBook } from '../nodes/addressBook.ts';
 import { addsNothing, alsoForCopies } from '../copies/distinctLogs.ts';
@@ -43,7 +43,7 @@ export function withOwnerNames(
  * address resolves only if it is unique.
  */
 export function joinEnsembles(ensembles: readonly Ensemble[], all: Roster): Ensemble {
-  const names = listsBy(
+  const names = Map.groupBy(
     ensembles.flatMap(({ members }) => members),
     ({ node }) => node.name,
   );

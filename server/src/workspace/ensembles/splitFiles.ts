@@ -3,7 +3,7 @@ import { BUNDLE_MARK } from '../../files/archives/bundleName.ts';
 import { pathOfUri } from '../../files/fileUris.ts';
 import { folderOwnerOf, serverFolderOf } from '../../files/genericFolder.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { parseBundleUri } from '../../protocol/documentUris.ts';
 import { Yielder } from '../../reading/yielder.ts';
 import type { Roster } from '../nodes/roster.ts';

@@ -6,7 +6,7 @@ import { readKubernetesOutput } from '../../files/kubernetes/readOutput.ts';
 import type { LogFile, Unusable } from '../../files/logFile.ts';
 import { type CollectedServer, valuesOf } from '../../grouping/groups.ts';
 import { shortHost } from '../../grouping/serverLookup.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { Stated } from '../../log/wrapping.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { asName, isZooKeeperContainerName, zooKeeperContainerIn } from '../../zookeeper/kubernetes/output.ts';
@@ -55,7 +55,7 @@ export async function findCollectedServers({
     startedServer(file, statedOf(file)).catch(() => []),
   );
   const pods = [...described, ...started.flat()];
-  return listsBy(
+  return Map.groupBy(
     [...pods, ...podsOfLogs(logs, pods, statedOf), ...configuredHosts(files, nonLogFiles)],
     ({ uri }) => uri,
   );
@@ -113,7 +113,7 @@ function podsOfLogs(logs: readonly LogFile[], known: readonly Mention[], statedO
 /** A client's host may have a zoo.cfg too. So if that lists servers, the host or its myid must be among them. */
 function configuredHosts(files: readonly ClusterFile[], nonLogFiles: readonly Unusable[]): Mention[] {
   const collectionOf = collectionFinder(collectionsAmong(nonLogFiles));
-  return [...listsBy(files, ({ path }) => collectionOf(path)?.host)].flatMap(([host, own]) => {
+  return [...Map.groupBy(files, ({ path }) => collectionOf(path)?.host)].flatMap(([host, own]) => {
     const file = own.find(({ config }) => config?.servers.length) ?? own.find(({ config }) => config);
     if (!host || !file?.config) return [];
     const {

@@ -10,7 +10,7 @@ import {
 import { otherProgramsIn } from '../../grouping/hostWords.ts';
 import { localClock, utcClock } from '../../log/clock.ts';
 import { instant, type Span } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { seasonalChanges } from '../../log/offsetChanges.ts';
 import { takeWithin } from '../../log/runningTotals.ts';
 import { offsetMinutes } from '../../log/zone.ts';

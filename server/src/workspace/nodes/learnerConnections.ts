@@ -1,7 +1,6 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import { type Endpoint, formatEndpoint, parseEndpoint } from '../../log/endpoint.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Ensemble } from './ensemble.ts';
 import { factsAtEnds, type LogFacts } from './logFacts.ts';
 
@@ -28,7 +27,7 @@ export async function findLearners(log: LogFile, ensemble: Ensemble | undefined)
 
 /** A handshake has the learner's id, and a GOODBYE has none. */
 const eventsByAddress = cached(({ peerAddresses }: LogFacts) =>
-  listsBy(peerAddresses, ({ address }) => {
+  Map.groupBy(peerAddresses, ({ address }) => {
     const endpoint = parseEndpoint(address.slice(address.lastIndexOf('/') + 1));
     return endpoint ? formatEndpoint(endpoint) : address;
   }),

@@ -2,7 +2,6 @@ import { ownerOf } from '../../files/archives/bundleName.ts';
 import { serverFolderOf } from '../../files/genericFolder.ts';
 import { isNumbered } from '../../grouping/hostFolders.ts';
 import { otherProgramsIn } from '../../grouping/hostWords.ts';
-import { listsBy } from '../../log/listsBy.ts';
 
 /** The folder of some logs, and how far the search for its host has got. */
 interface Climb {
@@ -21,7 +20,7 @@ export function hostsOfProgramFolders(folders: ReadonlyMap<string, boolean>): Ma
   const all: Climb[] = [...folders].map(([folder, hasServerLog]) => ({ folder, hasServerLog, at: folder }));
   const parentOf = ({ at }: Climb): string => serverFolderOf(at);
   for (let depth = 0; depth < MAX_DEPTH; depth++) {
-    const servers = listsBy(
+    const servers = Map.groupBy(
       all.filter(({ hasServerLog }) => hasServerLog),
       parentOf,
     );
@@ -29,7 +28,7 @@ export function hostsOfProgramFolders(folders: ReadonlyMap<string, boolean>): Ma
     const isOnlyServer = (climb: Climb): boolean =>
       !climb.hasServerLog || (servers.get(parentOf(climb)) ?? []).every(({ at }) => at === climb.at);
     const open = all.filter((climb) => !isNumbered(ownerOf(climb.at)) && isOnlyServer(climb));
-    const rising = [...listsBy(open, ({ at }) => ownerOf(at))].flatMap(([name, same]) => {
+    const rising = [...Map.groupBy(open, ({ at }) => ownerOf(at))].flatMap(([name, same]) => {
       const parents = [...new Set(same.map(parentOf))];
       const isProgram =
         same.some(({ hasServerLog }) => hasServerLog) ||

@@ -9,7 +9,7 @@ import { isPlaceholder, type LogFile, readingProblem, type Unusable } from '../.
 import type { LogReader } from '../../files/logReader.ts';
 import { groupByServer, type GroupingInput, type GroupingResult } from '../../grouping/groupByServer.ts';
 import { type CollectedFile, type Group, idOf, type Reason } from '../../grouping/groups.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { LocatedFact, Trait } from '../../log/server.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -111,27 +111,31 @@ export async function rosterOf(
   const usualWholeBytes = total > MAX_TOTAL_BYTES ? REDUCED_FULL_READ_BYTES : MAX_FULL_READ_BYTES;
   const maxWholeBytes = readAll ? Infinity : usualWholeBytes;
   // The data files of one tcpmon recording describe the same host, so only the largest is read.
-  await mapConcurrently([...listsBy(relevantLogs, recordingOf).values()], CONCURRENCY, async (recording) => {
-    const log = recording.reduce((a, b) => (b.size > a.size ? b : a));
-    control.signal?.throwIfAborted();
-    try {
-      const isLarge = log.size > maxWholeBytes;
-      if (isLarge && log.compressed?.isUnpacked() === false) {
-        notes.push(
-          t(
-            '{0} is a large compressed log and was not decompressed, so its server is unknown.',
-            nameOf(log.uri),
-          ),
-        );
-        return;
-      }
-      const facts = await (isLarge ? factsAtEnds(log, control) : factsInWholeLog(log, control));
-      for (const { uri } of recording) factsByLog.set(uri, facts);
-    } catch (error) {
+  await mapConcurrently(
+    [...Map.groupBy(relevantLogs, recordingOf).values()],
+    CONCURRENCY,
+    async (recording) => {
+      const log = recording.reduce((a, b) => (b.size > a.size ? b : a));
       control.signal?.throwIfAborted();
-      notes.push(t('{0}: cannot be read: {1}.', nameOf(log.uri), readingProblem(error)));
-    }
-  });
+      try {
+        const isLarge = log.size > maxWholeBytes;
+        if (isLarge && log.compressed?.isUnpacked() === false) {
+          notes.push(
+            t(
+              '{0} is a large compressed log and was not decompressed, so its server is unknown.',
+              nameOf(log.uri),
+            ),
+          );
+          return;
+        }
+        const facts = await (isLarge ? factsAtEnds(log, control) : factsInWholeLog(log, control));
+        for (const { uri } of recording) factsByLog.set(uri, facts);
+      } catch (error) {
+        control.signal?.throwIfAborted();
+        notes.push(t('{0}: cannot be read: {1}.', nameOf(log.uri), readingProblem(error)));
+      }
+    },
+  );
   const files = [...(await clusterFilesAmong(nonLogFiles, bundles, control.signal)), ...listsInNotes(logs)];
   // Thousands of logs give a hundred thousand facts, so yield between the steps.
   const yielder = new Yielder(control);
@@ -235,7 +239,7 @@ export async function rosterOf(
       nodes.set(group, withTimings(nodeOf(group, index), configuredTimings));
   }
   // Servers on one host must differ in their names, by which logs and states are matched to them.
-  const byName = listsBy([...nodes.values()], ({ name }) => name);
+  const byName = Map.groupBy([...nodes.values()], ({ name }) => name);
   for (const [group, node] of nodes)
     if (
       group?.names.length === 0 &&
@@ -272,7 +276,7 @@ const stemOf = ({ uri, path }: Pick<LogFile, 'uri' | 'path'>): string =>
 /** Lets a log, such as the console's, take the place of the rotated files that it holds. By URI. */
 function adoptedStems(logs: readonly LogFile[], copies: Copies): Map<string, string> {
   const originals = new Map(logs.flatMap((log) => (copies.has(log.uri) ? [] : [[log.uri, stemOf(log)]])));
-  const series = listsBy([...originals.values()], (stem) => stem);
+  const series = Map.groupBy([...originals.values()], (stem) => stem);
   return new Map(
     logs.flatMap((log) => {
       const { original = '' } = copies.get(log.uri) ?? {};
@@ -323,7 +327,7 @@ function unassignedNotes(
   owners: GroupingResult['owners'],
   nameOf: (uri: string) => string,
 ): string[] {
-  const byReason = listsBy(logs, ({ uri }) => reasonText(owners.get(uri)?.reason, nameOf));
+  const byReason = Map.groupBy(logs, ({ uri }) => reasonText(owners.get(uri)?.reason, nameOf));
   return [...byReason].map(([reason, same]) => {
     const names = same
       .slice(0, MAX_NAMED)

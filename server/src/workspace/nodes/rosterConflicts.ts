@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import type { FileLocation, LocatedFact, Trait } from '../../log/server.ts';
-import { addTo } from '../../log/listsBy.ts';
+import { addTo } from '../../log/lists.ts';
 import { type Group, ownHosts, valuesOf } from '../../grouping/groups.ts';
 import { TIMINGS } from './clusterFiles.ts';
 

@@ -3,7 +3,7 @@ import { isNamedAfter } from '../../zookeeper/zkList.ts';
 import { isContainerId } from '../../zookeeper/docker/statements.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import { type CollectedServer, type Group, hostOf, idOf, ownHosts, valuesOf } from '../../grouping/groups.ts';
-import { listsBy, only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import type { FileLocation, LocatedFact } from '../../log/server.ts';
 import type { ClusterFile } from './clusterFiles.ts';
 import { type Conflict, conflictsOf } from './rosterConflicts.ts';
@@ -40,10 +40,10 @@ export class FactIndex {
     logs: readonly LogFile[],
   ) {
     const peerFacts = facts.filter(({ serverId }) => serverId !== undefined);
-    this.#groups = listsBy(groups, idOf);
-    this.#facts = listsBy(peerFacts, ({ serverId }) => serverId);
+    this.#groups = Map.groupBy(groups, idOf);
+    this.#facts = Map.groupBy(peerFacts, ({ serverId }) => serverId);
     const sightings = peerFacts.filter(({ trait }) => trait === 'seen');
-    this.#sightingsByHost = listsBy(sightings, ({ value }) => value);
+    this.#sightingsByHost = Map.groupBy(sightings, ({ value }) => value);
     this.#logs = new Map(logs.map((log) => [log.uri, log]));
     this.files = files;
   }

@@ -6,7 +6,6 @@ import type { LogFile } from '../../files/logFile.ts';
 import { isNumbered } from '../../grouping/hostFolders.ts';
 import { withoutDomain } from '../../grouping/hostWords.ts';
 import { cachedByArguments, cachedByText } from '../../log/cached.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { Stated } from '../../log/wrapping.ts';
 import { BUNDLE_EXTENSION } from '../../protocol/documentUris.ts';
 import { collectionFinder } from '../collections.ts';
@@ -72,7 +71,7 @@ const inCollection = (path: string, collection: LogFile['collection']): Stated |
 
 /** Whether there are several hosts' archives, none with more than one server. */
 function areArchivesOfHosts(servers: readonly StatingFile[]): boolean {
-  const byHost = listsBy(servers, (log) => inArchive(filePathOf(log))?.host);
+  const byHost = Map.groupBy(servers, (log) => inArchive(filePathOf(log))?.host);
   byHost.delete(undefined);
   const isOneServer = (logs: readonly StatingFile[]): boolean =>
     new Set(logs.flatMap(({ path = '', stated }) => (stated?.isHostname ? [] : serverFolderOf(path)))).size <=
@@ -115,7 +114,7 @@ export function statedNames<Log extends StatingLog>(logs: readonly Log[]): Map<L
   ): Map<unknown, number> =>
     new Map(
       Array.from(
-        listsBy(entries, (entry) => entry[key]),
+        Map.groupBy(entries, (entry) => entry[key]),
         ([value, same]) => [value, new Set(same.map((entry) => entry[of])).size],
       ),
     );
@@ -123,7 +122,7 @@ export function statedNames<Log extends StatingLog>(logs: readonly Log[]): Map<L
   const hostsIn = variety(all, 'folder', 'host');
   const foldersOf = variety(all, 'host', 'folder');
   const serversOn = variety(servers, 'host', 'program');
-  const hostsOf = listsBy(servers, ({ program }) => program);
+  const hostsOf = Map.groupBy(servers, ({ program }) => program);
   const nameOf = ({ log, host, program, folder, isHostname }: Entry): string => {
     const isOneOfSeveral = log.dialect.catalogue && (serversOn.get(host) ?? 0) > 1;
     if (isOneOfSeveral && program)

@@ -1,6 +1,6 @@
 import type { LogFile } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { syslogEntriesIn } from '../../log/syslogHeader.ts';
 import { bytesAt } from '../../reading/source/byteSource.ts';
 

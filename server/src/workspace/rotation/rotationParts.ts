@@ -3,7 +3,6 @@ import type { LogFile } from '../../files/logFile.ts';
 import { cachedByArguments } from '../../log/cached.ts';
 import type { Clock } from '../../log/clock.ts';
 import type { Instant } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import { MAX_DISORDER_MS } from '../../log/tolerances.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { rotationStem } from '../nodes/nodeNames.ts';
@@ -61,7 +60,7 @@ const setsAmong = cachedByArguments(
 );
 
 const splitByFormat = <T extends LogWithClock>(set: readonly T[]): T[][] =>
-  [...listsBy(set, ({ log }) => log.recognition.format.id).values()].filter((group) => group.length > 1);
+  [...Map.groupBy(set, ({ log }) => log.recognition.format.id).values()].filter((group) => group.length > 1);
 
 /** The cached result for each set, and which of its logs had been read at the time. */
 const orderCache = new WeakMap<

@@ -3,7 +3,7 @@ import { readSessionId } from '../../zookeeper/ids.ts';
 import type { LogFile } from '../../files/logFile.ts';
 import type { Instant } from '../../log/instant.ts';
 import { instant } from '../../log/instant.ts';
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 import { SessionIds } from '../../passes/sessionIds.ts';
 import type { DatedLine, SessionTable } from '../../passes/sessionTable.ts';
 import { isZoneMissing } from '../../protocol/zoneTexts.ts';

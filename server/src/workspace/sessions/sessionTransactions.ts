@@ -1,6 +1,5 @@
 import { t } from '#translate';
 import { type Instant, instant } from '../../log/instant.ts';
-import { listsBy } from '../../log/listsBy.ts';
 import type { SessionStepKind } from '../../log/session.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { LifeStep, LoggedStep } from './sessionLife.ts';
@@ -32,7 +31,7 @@ export function committedSteps(
 ): LifeStep[] {
   const serverCount = ensemble.members.filter(({ node }) => node.myid !== undefined).length;
   // The leader sets a transaction's time, so it is the same in all logs.
-  const copiesByTransaction = listsBy(logged, ({ kind, at }) => `${kind} ${at}`);
+  const copiesByTransaction = Map.groupBy(logged, ({ kind, at }) => `${kind} ${at}`);
   return [...copiesByTransaction.values()].flatMap((copies): LifeStep[] => {
     const [step] = copies;
     if (!step) return [];
@@ -51,7 +50,7 @@ function witnessesAt(
   spans: readonly TransactionSpan[],
   ensemble: Ensemble,
 ): Set<Member | undefined> {
-  const byMember = listsBy(spans, ({ uri }) => ensemble.memberOf(uri));
+  const byMember = Map.groupBy(spans, ({ uri }) => ensemble.memberOf(uri));
   const covering = [...byMember].filter(([, memberSpans]) => {
     const from = instant(Math.min(...memberSpans.map((span) => span.from)));
     const to = instant(Math.max(...memberSpans.map((span) => span.to)));

@@ -87,7 +87,7 @@ export class LogWatcher {
   }
 
   /** Runs work that each renewal repeats. The more it costs, the later the next one comes. */
-  charge(work: () => unknown): unknown {
+  charge<Result>(work: () => Promise<Result>): Promise<Result> {
     const counts = this.isGrowing || performance.now() - this.#renewedAt < QUIET_MS;
     return counts ? this.#budget.charge(work) : work();
   }

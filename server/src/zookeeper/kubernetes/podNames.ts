@@ -1,4 +1,4 @@
-import { only } from '../../log/listsBy.ts';
+import { only } from '../../log/lists.ts';
 
 export interface PodName {
   readonly name: string;

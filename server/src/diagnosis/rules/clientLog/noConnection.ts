@@ -33,7 +33,6 @@ import { slowStartsOf } from '../../../facts/sessions/slowStarts.ts';
 import { firstIndexWhere } from '../../../log/bisect.ts';
 import { cached } from '../../../log/cached.ts';
 import type { Span } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { CLOCK_TOLERANCE_MS } from '../../../log/tolerances.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { MINUTE_MS } from '../../../protocol/units.ts';
@@ -89,7 +88,7 @@ export const clientNoConnection: Rule = {
       );
       problems.push(...describeRefused(refused, refusals, client));
       const others = complaints.filter((some) => !refused.includes(some));
-      for (const [report, alike] of listsBy(others, (some) => classify(some, client)))
+      for (const [report, alike] of Map.groupBy(others, (some) => classify(some, client)))
         problems.push(...describe(report, alike, client, cluster));
     }
     return problems;

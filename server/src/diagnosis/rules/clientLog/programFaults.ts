@@ -4,7 +4,6 @@ import type { FaultContext, ProgramFault } from '../../../zookeeper/programs/pro
 import type { Cluster } from '../../../facts/cluster.ts';
 import { type ClientLog, type ClientNotice, clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { lastEmptiedBefore } from '../../../facts/storage/emptied.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
@@ -44,7 +43,7 @@ async function findFaults(
 ): Promise<ProblemFinding[]> {
   const problems: ProblemFinding[] = [];
   for (const client of clientsOf(cluster))
-    for (const [fault, lines] of listsBy(client.notices, (line) => line.fault)) {
+    for (const [fault, lines] of Map.groupBy(client.notices, (line) => line.fault)) {
       if (!fault || !isWanted(fault)) continue;
       const emptiedAt = fault.followsDataLoss && (await lastEmptiedBefore(lines[0]?.at ?? 0, cluster));
       const loss = emptiedAt === undefined ? undefined : await findDataLoss(cluster);

@@ -8,7 +8,6 @@ import { capitalised } from '../../../facts/names.ts';
 import { clientsOf, type ClientNotice } from '../../../facts/sessions/clientLogs.ts';
 import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
 import { diagnosedHistory } from '../../../facts/znodes/transactionHistory.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { Rule } from '../../rule.ts';
 import { type DescribedChange, requestProblem } from './requestProblem.ts';
@@ -105,7 +104,7 @@ export const clientRequestFailed: Rule = {
       return `${line.code} ${change?.kind === 'delete' && !change.isTransient}`;
     };
     const groups = clientsOf(cluster).flatMap((client) =>
-      [...listsBy(withoutFaults(client.notices), keyOf).values()]
+      [...Map.groupBy(withoutFaults(client.notices), keyOf).values()]
         .filter((lines) => lines[0] && textsOf(lines[0]))
         .map((lines) => ({ client, lines, title: t('a request failed') })),
     );

@@ -12,7 +12,6 @@ import {
   reasonForRefusals,
   type RefusalReason,
 } from '../../../facts/storage/refusals.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import type { ExcerptRule } from '../../excerptRule.ts';
 import { findDataLoss } from '../data/lostWrites.ts';
 import {
@@ -50,7 +49,7 @@ export const clientAhead: ExcerptRule = {
     const reasons = new Map<readonly Message[], RefusalReason>();
     for (const series of stuck) reasons.set(series, await reasonBesideLosses(series, cluster));
     const problems: ProblemFinding[] = [];
-    for (const [reason, group] of listsBy(stuck, (series) => reasons.get(series))) {
+    for (const [reason, group] of Map.groupBy(stuck, (series) => reasons.get(series))) {
       const all = group.flat().sort((a, b) => a.at - b.at);
       const refusals = messageGroupOf(all, allRefusals?.isSample === true);
       if (refusals && reason)
@@ -60,7 +59,7 @@ export const clientAhead: ExcerptRule = {
   },
   async inExcerpt(server) {
     const all = await messagesOf(server, ['client-ahead-of-server']);
-    const byReason = listsBy(byClient(all.filter((refusal) => !isUsualLag(refusal))), reasonForRefusals);
+    const byReason = Map.groupBy(byClient(all.filter((refusal) => !isUsualLag(refusal))), reasonForRefusals);
     const reason = GRAVEST_FIRST.find((candidate) => byReason.has(candidate));
     const refusals =
       reason && messageGroupOf((byReason.get(reason) ?? []).flat().sort((a, b) => a.at - b.at));
@@ -69,7 +68,10 @@ export const clientAhead: ExcerptRule = {
 };
 
 const byClient = (refusals: readonly Message[]): Message[][] => [
-  ...listsBy(refusals, (refusal) => `${clientAddressOf(refusal)} ${refusal.fields['clientZxid']}`).values(),
+  ...Map.groupBy(
+    refusals,
+    (refusal) => `${clientAddressOf(refusal)} ${refusal.fields['clientZxid']}`,
+  ).values(),
 ];
 
 function describe(

@@ -9,7 +9,6 @@ import { clientsOf } from '../../../facts/sessions/clientLogs.ts';
 import { clientText, withClientAddresses } from '../../../facts/storage/writes.ts';
 import { changesBeforeFailures } from '../../../facts/znodes/failedRequests.ts';
 import { findForeignDeletes, type ForeignDelete, wasHeld } from '../../../facts/znodes/foreignDeletes.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
 
@@ -38,14 +37,14 @@ export const ephemeralDeleted: Rule = {
       (found) =>
         deleterOf(found) === undefined || deleterOf(found) !== addresses.clientOf(found.creation.session),
     );
-    const byParent = listsBy(deletes, parentOf);
+    const byParent = Map.groupBy(deletes, parentOf);
     const queues = new Set([...byParent].flatMap(([parent, own]) => (isQueue(own) ? parent : [])));
     const failures = deletes.length > 0 ? [...(await changesBeforeFailures(cluster)).values()] : [];
     const missed = new Set(failures.flatMap(({ kind, path }) => (kind === 'delete' ? path : [])));
     const harmful = new Set(
       deletes.filter(({ path, isReplaced }) => isReplaced ?? missed.has(path)).map(sweepOf),
     );
-    const byDeleter = listsBy(
+    const byDeleter = Map.groupBy(
       deletes.filter((found) => !queues.has(parentOf(found)) && harmful.has(sweepOf(found))),
       deleterOf,
     );
@@ -123,7 +122,7 @@ async function describeDeletes(deletes: readonly ForeignDelete[], cluster: Clust
 /** Lists the clients of some sessions by name, or else by session and address. */
 async function clientNames(sessions: readonly string[], cluster: Cluster): Promise<string> {
   const { addresses } = cluster.ensemble;
-  const byClient = [...listsBy(sessions, (session) => addresses.clientOf(session) ?? session)].sort(
+  const byClient = [...Map.groupBy(sessions, (session) => addresses.clientOf(session) ?? session)].sort(
     ([a], [b]) => compareNames(a, b),
   );
   const shown = await withClientAddresses(

@@ -3,7 +3,6 @@ import { commonValue } from '../../../advice/deployment.ts';
 import { verifyLogsAreClean } from '../../../advice/inspect.ts';
 import { hostArg, pathArg, shell } from '../../../advice/shell.ts';
 import { messagesOf } from '../../../facts/messages/messages.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import { collectMessages, problemFields, type MessageGroup, messageGroupOf } from '../../repeats.ts';
 import type { ProblemFinding, Rule } from '../../rule.ts';
@@ -26,10 +25,12 @@ export const quotaExceeded: Rule = {
       ({ text }) => HARD_QUOTA.test(text),
     );
     if (!refusals) return [];
-    return [...listsBy(refusals.all, ({ text }) => HARD_QUOTA.exec(text)?.[1]).values()].flatMap((lines) => {
-      const pathRepeats = messageGroupOf(lines, refusals.isSample);
-      return pathRepeats ? describeQuota(pathRepeats) : [];
-    });
+    return [...Map.groupBy(refusals.all, ({ text }) => HARD_QUOTA.exec(text)?.[1]).values()].flatMap(
+      (lines) => {
+        const pathRepeats = messageGroupOf(lines, refusals.isSample);
+        return pathRepeats ? describeQuota(pathRepeats) : [];
+      },
+    );
   },
 };
 

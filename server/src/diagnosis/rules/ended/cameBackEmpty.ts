@@ -5,7 +5,7 @@ import { formatServerList, serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { periodsBegunIn } from '../../../facts/state/roles/periods.ts';
 import { findEmptyStart } from '../../../facts/state/roles/staticMembership.ts';
-import { only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import type { OutageFinding, Rule } from '../../rule.ts';
 
 export const cameBackEmpty: Rule = {

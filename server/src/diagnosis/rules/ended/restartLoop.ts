@@ -4,7 +4,6 @@ import { formatServerList } from '../../../facts/names.ts';
 import { regularIntervalMs } from '../../../facts/recurring/rhythm.ts';
 import { loggedChanges } from '../../../facts/setup/loggedChanges.ts';
 import { MAX_STEP_GAP_MS } from '../../../facts/state/roles/staticMembership.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { Rule } from '../../rule.ts';
 
@@ -43,7 +42,7 @@ export const restartLoop: Rule = {
         !changes.some((change) => change.server === server && from <= change.at && change.at <= to) &&
         !memberChanges.some((at) => Math.abs(at - from) <= MAX_STEP_GAP_MS),
     );
-    const loops = [...listsBy(unexplained, ({ server }) => server).values()]
+    const loops = [...Map.groupBy(unexplained, ({ server }) => server).values()]
       .map((own) => own.map(({ from }) => from))
       .filter(isLoop);
     const first = stops[0];

@@ -26,7 +26,7 @@ import { lastAddressIn } from '../../../facts/peers/addresses.ts';
 import { thrownAt } from '../../../facts/sessions/clientLogs.ts';
 import { clientEvidence } from '../../../facts/sessions/disruption.ts';
 import { FAILURES } from '../../../facts/sessions/episodes.ts';
-import { listsBy, only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import { weightOf } from '../../../log/record.ts';
 import { serverSentence } from '../../errorRule.ts';
 import type { Diagnosed, ProblemFinding } from '../../rule.ts';
@@ -72,9 +72,9 @@ export async function exceptionProblems(cluster: Cluster): Promise<Diagnosed<Pro
       ({ exception }) => !exception.failure?.severity || (client && exception.failure.check),
     );
     const chosen = isAlone ? symptoms.filter((record) => clientLinesIn(record, client).length === 0) : causes;
-    return [...listsBy(chosen, ({ exception: { failure } }) => failure?.category ?? failure).values()].map(
-      (records) => describe(records, excerpt),
-    );
+    return [
+      ...Map.groupBy(chosen, ({ exception: { failure } }) => failure?.category ?? failure).values(),
+    ].map((records) => describe(records, excerpt));
   });
 }
 

@@ -6,7 +6,6 @@ import { asEvidence } from '../../../facts/evidence.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { serverName } from '../../../facts/names.ts';
 import type { Interval } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import type { Rule } from '../../rule.ts';
 
 /** The minimum number of broken connections. Fewer are normal while a peer restarts. */
@@ -31,7 +30,7 @@ export const proxy: Rule = {
     const kinds = ['peer-connection-broken', 'vote-received', 'peer-unreachable', 'peer-connecting'] as const;
     const messages = await messagesOf(server, kinds, outage);
     const sidecar = messages.find(({ kind, text }) => kind === 'peer-connecting' && SIDECAR.test(text));
-    for (const [myid, peerMessages] of listsBy(messages, ({ fields }) => fields['peerMyid'])) {
+    for (const [myid, peerMessages] of Map.groupBy(messages, ({ fields }) => fields['peerMyid'])) {
       const first = peerMessages[0] as Message;
       const last = peerMessages.at(-1) as Message;
       if (

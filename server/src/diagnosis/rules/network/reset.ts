@@ -15,7 +15,7 @@ import { filterByKind, filterByPattern } from '../../../facts/peers/joinLog.ts';
 import { NEAR_MS } from '../../../facts/state/outages/failures.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { shift } from '../../../log/instant.ts';
-import { only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
 import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.ts';
 import { withEnglishErrors } from '../../../zookeeper/exceptions/systemErrors.ts';

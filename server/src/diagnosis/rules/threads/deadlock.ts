@@ -6,7 +6,6 @@ import type { Cluster } from '../../../facts/cluster.ts';
 import { capitalised, serverName } from '../../../facts/names.ts';
 import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { instant } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { quoteLog } from '../../../protocol/quoteLog.ts';
 import type { OutageFinding, Rule } from '../../rule.ts';
 
@@ -24,7 +23,7 @@ export const deadlock: Rule = {
   whyNotJoined: findInOutage,
   async problems(cluster) {
     const deadlocked = (await threadDumps(cluster)).filter((dump) => dump.deadlock);
-    return [...listsBy(deadlocked, ({ server }) => server).values()].flatMap(([dump]) => {
+    return [...Map.groupBy(deadlocked, ({ server }) => server).values()].flatMap(([dump]) => {
       if (!dump) return [];
       const { verbPhrase, ...finding } = describe(dump);
       const at = dump.at ?? cluster.span?.to ?? instant(0);

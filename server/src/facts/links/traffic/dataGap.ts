@@ -2,7 +2,6 @@
 import { t } from '#translate';
 import { isCapture } from '../../../files/captures/largeCaptures.ts';
 import type { Span } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { WithTraffic } from '../../../protocol/traffic.ts';
 import { DAY_MS, SECOND_MS, ZONE_STEP_MS } from '../../../protocol/units.ts';
@@ -41,7 +40,7 @@ export async function dataGapOf(
   const relevant = recordings.filter(({ host }) => host ?? !isMeasured);
   const rows: GapRow[] = [];
   const capturedLater: Server[] = [];
-  for (const files of listsBy(relevant, (file) => `${file.host} ${isCapture(file.log)}`).values()) {
+  for (const files of Map.groupBy(relevant, (file) => `${file.host} ${isCapture(file.log)}`).values()) {
     const [file] = files as [Recording];
     const server = file.host && link.servers[file.host];
     const source = server ? serverName(server) : nameOf(file.log);

@@ -1,7 +1,6 @@
 // Decides the outcome of each direction from tcpmon's samples of one end or both.
 import { t } from '#translate';
 import { lengthOf, type Span } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { formatDataSize } from '../../../protocol/dataSize.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import type { TrafficFigure } from '../../../protocol/traffic.ts';
@@ -324,7 +323,7 @@ const MAX_DROP_FIGURES = 3;
 
 /** Gives the counters of drops that rose most, and the host's traffic in bytes per second. */
 function hostFigures(all: readonly Sample[], timeout: Span): TrafficFigure[] {
-  const byInterface = listsBy(all, ({ socket }) => socket);
+  const byInterface = Map.groupBy(all, ({ socket }) => socket);
   const rise = ({ value, first = value }: TrafficFigure): number => value - first;
   const drops = [...byInterface]
     .flatMap(([name, samples]) =>

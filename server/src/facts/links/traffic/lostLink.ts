@@ -1,6 +1,5 @@
 import { endpointsIn, formatEndpoint } from '../../../log/endpoint.ts';
 import { type Instant, type Interval, shift, type Span } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { isQuorumPort, portOf, quorumPorts } from '../../../log/ports.ts';
 import { isSameLine, type LineLocation } from '../../../protocol/lineLocation.ts';
 import { NETWORK_FAILURES } from '../../../zookeeper/exceptions/networkFailures.ts';
@@ -177,7 +176,7 @@ export interface Observation {
 
 /** Chooses the newest connection that is old enough. Earlier ones may linger, and the next may follow at once. */
 export function lostSocketOf(all: readonly Observation[], timeout: LastTimeout): string | undefined {
-  const starts = [...listsBy(all, ({ socket }) => socket).values()].flatMap(
+  const starts = [...Map.groupBy(all, ({ socket }) => socket).values()].flatMap(
     (own) => maxBy(own, ({ at }) => -at) ?? [],
   );
   const inTime = starts.filter(({ at }) => at <= timeout.to - significantMs(timeout));

@@ -1,7 +1,7 @@
 // Finds the packets of one capture in another. Offload splits and merges them, so they are matched by their bytes.
 import { firstIndexWhere } from '../../../log/bisect.ts';
 import { sequenceDiff } from '../../../log/connection.ts';
-import { addTo } from '../../../log/listsBy.ts';
+import { addTo } from '../../../log/lists.ts';
 import { type ByEnd, byEnd, type End } from './direction.ts';
 import type { Capture, Packet } from './readCaptures.ts';
 

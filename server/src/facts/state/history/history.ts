@@ -8,7 +8,7 @@ import { firstIndexWhere } from '../../../log/bisect.ts';
 import { cached } from '../../../log/cached.ts';
 import { type Span, instant } from '../../../log/instant.ts';
 import type { Known } from '../../../log/known.ts';
-import { listsBy, only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import { membershipOf } from '../../../workspace/nodes/membership.ts';
 import type { QuorumMember } from '../../../workspace/nodes/quorums.ts';
 import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
@@ -69,7 +69,7 @@ export class History {
   constructor(cluster: Cluster, outages: readonly ServerOutage[], spansWithWrites: readonly Span[] = []) {
     this.cluster = cluster;
     this.#absences = outages.map((outage) => absenceOf(outage, cluster));
-    const byServer = listsBy(this.#absences, ({ outage }) => outage.server.node);
+    const byServer = Map.groupBy(this.#absences, ({ outage }) => outage.server.node);
     this.#servers = cluster.members.map(
       (server) => new ServerHistory(server, byServer.get(server.node) ?? [], cluster),
     );

@@ -1,5 +1,4 @@
 import type { Span } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
 import type { Cluster } from '../../cluster.ts';
 import { leaderLinkOf } from '../../links/leaderLink.ts';
@@ -24,7 +23,7 @@ const lastLossIn = (outages: readonly ServerOutage[]): number =>
  * Nor does the log of a follower whose process ended before it could time out.
  */
 export function unseenEnds(outages: readonly ServerOutage[], cluster: Cluster): UnseenEnd[] {
-  const byTerm = listsBy(
+  const byTerm = Map.groupBy(
     outages.filter((outage) => outage.lostRole.role === 'following' && isInOwnLog(outage)),
     ({ lostRole }) => leadershipFollowedIn(lostRole, cluster),
   );

@@ -1,5 +1,4 @@
 import { shift } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { isServing, periodAt, type Server } from '../../cluster.ts';
 import { type Message, messagesOf, rootCauseOf } from '../../messages/messages.ts';
 
@@ -19,7 +18,7 @@ const MIN_SHARE = 0.25;
 export async function significantDefects(server: Server): Promise<Message[]> {
   const { periods, timeoutMs } = server;
   const defects = (await messagesOf(server, ['learner-lost-leader'])).filter(isDefect);
-  const byOutage = listsBy(defects, ({ at }) =>
+  const byOutage = Map.groupBy(defects, ({ at }) =>
     periods.findLast((period) => isServing(period) && period.from < at),
   );
   return [...byOutage].flatMap(([lastServing, errors]) => {

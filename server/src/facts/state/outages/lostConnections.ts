@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import { cached } from '../../../log/cached.ts';
 import { type Instant, shift } from '../../../log/instant.ts';
-import { listsBy, only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import { isSameLine } from '../../../protocol/lineLocation.ts';
 import { type Cluster, type Server, troublesBetween, USUAL_TIMING, WITHOUT_LOGS } from '../../cluster.ts';
 import { addressLineOf, type Dropout, findDropouts, linesOf } from '../../links/dropouts.ts';
@@ -134,7 +134,7 @@ function firstOfEachLearner(dropouts: readonly Dropout[]): Dropout[] {
       (host !== undefined && !isLocalhost(host) ? host : learnerLine?.uri)
     );
   };
-  const byKey = listsBy(dropouts, keyOf);
+  const byKey = Map.groupBy(dropouts, keyOf);
   const [unnamed] = byKey.get(undefined) ?? [];
   byKey.delete(undefined);
   const identified = [...byKey.values()].flatMap(([first]) => first ?? []);

@@ -1,5 +1,5 @@
 import { type Instant, type Interval, shift } from '../../../log/instant.ts';
-import { only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import type { FileLocation, Role } from '../../../log/server.ts';
 import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
 import { isMemberRole } from '../../../workspace/nodes/quorums.ts';

@@ -1,6 +1,5 @@
 import { cached } from '../../../log/cached.ts';
 import type { Instant } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { SERVING_ROLES } from '../../../log/roleChangeFilter.ts';
 import type { FileLocation, Role, RoleChange } from '../../../log/server.ts';
 import { writersOf } from '../../../workspace/nodes/logFacts.ts';
@@ -131,7 +130,7 @@ function outageOf(
 /** Adds stated outages to those that lost connections show. Where both show the same one, it gets the stated end. */
 export function withStatedOutages(lost: readonly ServerOutage[], cluster: Cluster): ServerOutage[] {
   const outages = new Set(lost);
-  const byServer = listsBy(lost, ({ server }) => server);
+  const byServer = Map.groupBy(lost, ({ server }) => server);
   for (const outage of statedOutages(cluster)) {
     const { server, from, to, knownUntil, stated } = outage;
     const same = byServer

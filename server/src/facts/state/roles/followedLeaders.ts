@@ -1,7 +1,7 @@
 import { countBelow, firstIndexWhere } from '../../../log/bisect.ts';
 import { isAtMost, isBelow } from '../../../log/compareKnown.ts';
 import type { Instant } from '../../../log/instant.ts';
-import { only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import type { PeerSign } from '../../../log/server.ts';
 import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';

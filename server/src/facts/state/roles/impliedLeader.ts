@@ -1,7 +1,6 @@
 // Infers who led from logs at level WARN. A leader logs nothing about its role at that level, but each
 // follower logs a warning for the first write that it receives.
 import { firstIndexWhere } from '../../../log/bisect.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { parseZxid, readZxid } from '../../../zookeeper/ids.ts';
 import { type Cluster, isVoter, type Server } from '../../cluster.ts';
 import { ALL_TIME, type Message, type MessageKind, messagesOf } from '../../messages/messages.ts';
@@ -65,7 +64,7 @@ async function firstWritesByEpoch(servers: readonly Server[]): Promise<Message[]
   );
   // The class Learner logs the same warning during a sync, for older writes.
   const writes = lines.flat().filter(({ fields }) => fields['class'] !== 'Learner');
-  const byEpoch = listsBy(
+  const byEpoch = Map.groupBy(
     writes.sort((a, b) => a.at - b.at),
     epochOf,
   );

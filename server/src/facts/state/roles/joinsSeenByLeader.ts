@@ -2,7 +2,6 @@
 // learner's log lacks at that time, then lines are missing there, or its clock stepped during the outage.
 import { countBelow } from '../../../log/bisect.ts';
 import { instant, shift } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import { mapConcurrently } from '../../../reading/promises.ts';
 import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
 import { isServing, periodAt, type Server, troublesBetween } from '../../cluster.ts';
@@ -17,11 +16,11 @@ export async function withJoinsSeenByLeader(servers: readonly Server[]): Promise
   const complete = servers.filter(({ coverage }) => coverage === 'complete');
   if (complete.length < 2) return servers;
   const lines = await mapConcurrently(complete, 1, (server) => messagesOf(server, JOIN_KINDS));
-  const joinsById = listsBy(
+  const joinsById = Map.groupBy(
     lines.flat().sort((a, b) => a.at - b.at),
     ({ fields }) => fields['peerMyid'],
   );
-  const serversById = listsBy(servers, ({ myid }) => myid);
+  const serversById = Map.groupBy(servers, ({ myid }) => myid);
   return servers.map((server) => {
     const joins = joinsById.get(server.myid);
     // Of two servers with one myid, either may have connected.

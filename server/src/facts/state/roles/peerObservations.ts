@@ -1,7 +1,6 @@
 import { countBelow, firstIndexWhere } from '../../../log/bisect.ts';
 import { isBelow } from '../../../log/compareKnown.ts';
 import { type Instant, instant, type Interval, shift } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import type { PeerSign } from '../../../log/server.ts';
 import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
 import type { LineLocation } from '../../../protocol/incidents.ts';
@@ -341,7 +340,7 @@ function inferFromLeader(myid: number, { server, signs }: Peer, peers: readonly 
 
 /** Derives observations from a follower's lines about its leader. */
 function inferFromFollower(myid: number, { server, followed, signs }: Peer): PeerObservation[] {
-  const votes = listsBy(
+  const votes = Map.groupBy(
     signs.filter(({ zxid }) => zxid !== undefined),
     ({ serverId }) => serverId === server.myid,
   );

@@ -1,7 +1,6 @@
 import { bisect, firstIndexWhere } from '../../../log/bisect.ts';
 import { cached } from '../../../log/cached.ts';
 import { type Instant, instant, type Interval } from '../../../log/instant.ts';
-import { listsBy } from '../../../log/listsBy.ts';
 import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
 import { isServing, type Server } from '../../cluster.ts';
 
@@ -15,7 +14,7 @@ interface HasPeriods {
 
 type PeriodRole = RolePeriod['role'];
 
-const byRole = cached((periods: readonly RolePeriod[]) => listsBy(periods, ({ role }) => role));
+const byRole = cached((periods: readonly RolePeriod[]) => Map.groupBy(periods, ({ role }) => role));
 
 /** Whether a period is a time that no log covers, or that was not read. */
 export const isGap = ({ role, note, hasSecondStart }: RolePeriod): boolean =>

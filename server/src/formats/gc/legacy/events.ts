@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import { merged } from '../../../log/merged.ts';
 import type { GcEvent, CpuTimes } from '../gcEvent.ts';
 import { DECIMAL, parseDecimal, lastHeapChange, secondsToMs, SIZE } from '../quantities.ts';
 import { type Bracket, bracketsOf, textWithoutNested } from './brackets.ts';
@@ -79,16 +78,16 @@ function eventAt(text: string, gcEvent: GcEvent, { open: start, close }: Bracket
     ...(!Number.isNaN(uptime) && { uptimeS: uptime / 1000 }),
     ...(gcId !== undefined && { gcId }),
   };
-  return { gcEvent: merged(gcEvent, prefixFields), prefix, start, end: close + 1, detailsEnd: close + 1 };
+  return { gcEvent: { ...gcEvent, ...prefixFields }, prefix, start, end: close + 1, detailsEnd: close + 1 };
 }
 
 /** Adds the contents of a later bracket to an event: the CPU times, or G1's total heap sizes. */
 function withDetail(gcEvent: GcEvent, bracketText: string): GcEvent {
   const cpu = cpuOf(bracketText);
-  if (cpu) return merged(gcEvent, { cpu });
+  if (cpu) return { ...gcEvent, cpu };
   const sizes = bracketText.indexOf('Heap:');
   const heap = sizes >= 0 ? lastHeapChange(bracketText.slice(sizes)) : undefined;
-  return heap && gcEvent.kind === 'pause' ? merged(gcEvent, { heap }) : gcEvent;
+  return heap && gcEvent.kind === 'pause' ? { ...gcEvent, heap } : gcEvent;
 }
 
 /** Parses `Times: user=0.14 sys=0.06, real=0.21 secs`. Undefined for any other text. */

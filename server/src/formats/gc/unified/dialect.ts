@@ -1,7 +1,6 @@
 import { t } from '#translate';
 import { type Dialect, ENDING, type TimeBase, type Purpose, type Section } from '../../../log/format.ts';
 import { type Stamp, stamp as stampOf } from '../../../log/instant.ts';
-import { merged } from '../../../log/merged.ts';
 import type { LogRecord } from '../../../log/record.ts';
 import type { GcEvent, CpuTimes } from '../gcEvent.ts';
 import { limitLine } from '../limitLine.ts';
@@ -87,7 +86,7 @@ function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose
     const landmark = landmarkOf(line.message.gcEvent, tags);
     const adjusted =
       record.kind === 'other'
-        ? merged(record, { ...levelOf(line), ...(landmark !== undefined && { landmark }) })
+        ? { ...record, ...levelOf(line), ...(landmark !== undefined && { landmark }) }
         : record;
     return line.start === undefined
       ? adjusted
@@ -159,9 +158,9 @@ function linkSummaries(lines: readonly SectionLine[]): void {
 function eventOnLine({ message, decorated, cpu, operation }: SectionLine): GcEvent {
   const uptimeMs = uptimeOf(decorated);
   let { gcEvent } = message;
-  if (operation !== undefined) gcEvent = merged(gcEvent, { cause: operation });
-  if (uptimeMs !== undefined) gcEvent = merged(gcEvent, { uptimeS: uptimeMs / 1000 });
-  return cpu ? merged(gcEvent, { cpu }) : gcEvent;
+  if (operation !== undefined) gcEvent = { ...gcEvent, cause: operation };
+  if (uptimeMs !== undefined) gcEvent = { ...gcEvent, uptimeS: uptimeMs / 1000 };
+  return cpu ? { ...gcEvent, cpu } : gcEvent;
 }
 
 /** Returns the JVM's uptime in milliseconds, if a decorator gives it. */

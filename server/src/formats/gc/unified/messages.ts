@@ -1,5 +1,4 @@
 import { t } from '#translate';
-import { merged } from '../../../log/merged.ts';
 import type { GcEvent, GcEventKind, CpuTimes, HeapChange } from '../gcEvent.ts';
 import { DECIMAL, parseDecimal, parseKilobytes, lastHeapChange, SIZE } from '../quantities.ts';
 
@@ -59,7 +58,7 @@ export function messageOf(line: string, tags: string | undefined): GcMessage {
   const part = id?.groups?.['part'] ?? '';
   const cpu = cpuIn(text);
   const parsed = parseEvent(text, tags, idLength > 0);
-  const gcEvent = gcId === undefined ? parsed : merged(parsed, { gcId: Number(gcId) });
+  const gcEvent = gcId === undefined ? parsed : { ...parsed, gcId: Number(gcId) };
   return {
     gcEvent,
     key: `${gcId ?? ''}${part}${gcEvent.name}`,
@@ -78,7 +77,7 @@ function parseEvent(text: string, tags: string | undefined, hasId: boolean): GcE
     const event = pauseFrom(text);
     // A summary that is cut short has no duration either.
     const beginsPause = event.kind === 'other' && (tags?.includes('start') ?? !/ \d/.test(text));
-    return beginsPause ? merged(event, { beginsPause }) : event;
+    return beginsPause ? { ...event, beginsPause } : event;
   } else if (text.startsWith('Concurrent ')) {
     const { name, durationMs } = splitDuration(text);
     if (durationMs !== undefined && !name.includes(':')) {

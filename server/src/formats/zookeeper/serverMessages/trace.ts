@@ -1,4 +1,3 @@
-import { merged } from '../../../log/merged.ts';
 import type { MessageTrace, TraceKind } from '../../../log/message.ts';
 import type { LogRecord } from '../../../log/record.ts';
 import { exceptionOf } from '../exceptions.ts';
@@ -25,8 +24,10 @@ export const lossTraceOf = (
   keyOf: (join: string) => string,
   join: string,
   record: LogRecord,
-): MessageTrace =>
-  merged(traceOf(side, 'loss', keyOf(join), record), { openedBy: [firstPacketKey(join), syncDataKey(join)] });
+): MessageTrace => ({
+  ...traceOf(side, 'loss', keyOf(join), record),
+  openedBy: [firstPacketKey(join), syncDataKey(join)],
+});
 
 /** Whether the server that logged the record timed out, so that it had the connection open until then. */
 export const timedOutReading = (record: LogRecord): boolean => exceptionOf(record).includes('Read timed out');

@@ -1,5 +1,5 @@
 import type { MeasuredStep } from '../../../log/clock.ts';
-import { only } from '../../../log/listsBy.ts';
+import { only } from '../../../log/lists.ts';
 import { MINUTE_MS } from '../../../protocol/units.ts';
 import type { Ensemble } from '../../nodes/ensemble.ts';
 import type { LogWithClock } from '../../rotation/rotationParts.ts';

@@ -4,7 +4,7 @@ import { serverName } from '../../../../facts/names.ts';
 import { isLoopback, lastAddressIn } from '../../../../facts/peers/addresses.ts';
 import { dialsOf, peersOf } from '../../../../facts/peers/dials.ts';
 import { filterByKind, joinLogOf, peerIdOf, persists } from '../../../../facts/peers/joinLog.ts';
-import { only } from '../../../../log/listsBy.ts';
+import { only } from '../../../../log/lists.ts';
 import type { Rule } from '../../../rule.ts';
 import { dialEvidence, lastLineEvidence } from '../findingParts.ts';
 

@@ -16,7 +16,6 @@ import { isRunning, listenerOf } from '../../../../facts/peers/peers.ts';
 
 import { firstIndexWhere } from '../../../../log/bisect.ts';
 import { cached } from '../../../../log/cached.ts';
-import { listsBy } from '../../../../log/listsBy.ts';
 import { certaintyIf } from '../../../certainty.ts';
 import type { Rule } from '../../../rule.ts';
 import {
@@ -70,7 +69,7 @@ export const quorumBlocked: Rule = {
         !(dial.failure === 'refused' && isInFsync(dial)),
     );
     // The last attempts may follow a repair, and go to another address.
-    const [dials = []] = [...listsBy(failed, ({ address }) => showAddress(address)).values()].sort(
+    const [dials = []] = [...Map.groupBy(failed, ({ address }) => showAddress(address)).values()].sort(
       (a, b) => b.length - a.length,
     );
     const first = dials[0];

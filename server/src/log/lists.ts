@@ -1,10 +1,3 @@
-/** Groups items into a list for each key, keeping their order. */
-export function listsBy<T, Key>(all: Iterable<T>, keyOf: (item: T) => Key): Map<Key, T[]> {
-  const lists = new Map<Key, T[]>();
-  for (const item of all) addTo(lists, keyOf(item), item);
-  return lists;
-}
-
 /** Appends an item to the list for its key. */
 export function addTo<T, Key>(lists: Map<Key, T[]>, key: Key, item: T): void {
   const list = lists.get(key);

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import * as esbuild from 'esbuild';
-import { root } from './testFiles.mjs';
+import { root } from '../../test/runner/testFiles.mjs';
 
 /**
  * Bundles test files. Code that several of them import goes into shared chunks.
@@ -20,7 +20,7 @@ export async function bundleTests(files, folder, plugins = []) {
     outExtension: { '.js': '.mjs' },
     bundle: true,
     splitting: true,
-    external: ['binaryen', 'compress-utils', 'esbuild', 'oxc-parser'],
+    external: ['binaryen', 'compress-utils', 'esbuild', 'jsonc-parser', 'oxc-parser'],
     // Bundled CommonJS packages call `require` for Node's built-in modules.
     banner: {
       js: "import { createRequire as makeRequire } from 'node:module'; const require = makeRequire(import.meta.url);",

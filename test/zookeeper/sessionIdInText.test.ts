@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { sessionIdAt, sessionIdIn } from '../../client/src/commands/sessionIdInText.ts';
+import { sessionIdAt, sessionIdIn } from '../../server/src/protocol/sessionId.ts';
+import { readSessionId } from '../../server/src/zookeeper/ids.ts';
 
 const ID = '0x2001776d0d90000';
 const atCursor = (text: string): string | undefined => sessionIdAt(text.replace('|', ''), text.indexOf('|'));
@@ -42,4 +43,9 @@ describe('the session id in a selection', () => {
     assert.equal(sessionIdIn(' 0x1776D0D90000 '), '0x1776d0d90000');
     assert.equal(sessionIdIn('468'), undefined);
   });
+});
+
+it('reads the owner of a TTL node, unless a log has it as a session', () => {
+  assert.match(readSessionId(0xff00000005265c00n).reason, /a node with a TTL of (?:24 h|1 d)/);
+  assert.equal(readSessionId(0xff00000005265c00n, Date.UTC(2026, 0)).clock, 'monotonic');
 });
