@@ -114,13 +114,14 @@ async function serve(folders, port, openBrowser) {
     dataFolder: profile,
     port,
     settings: trustSettings,
+    extensions: [projectRoot],
     builtIn: [startView],
   });
   const target =
     folders.length === 1 ? { folder: folders[0] } : { workspace: writeWorkspaceFile(folders, profile) };
   const address = server.urlFor({
     ...target,
-    payload: [['extensionDevelopmentPath', server.uriFor(projectRoot)], ...samplePayload(folders, server)],
+    payload: samplePayload(folders, server),
   });
   console.log(
     `\nVS Code ${installed.version} with Log Lens for Apache ZooKeeper, on ${folders.join(', ')}:\n\n${address}\n`,

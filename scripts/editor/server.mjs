@@ -61,8 +61,9 @@ export async function startServer(options) {
   const data = options.dataFolder ?? path.join(runFolder, 'data');
   writeSettings(data, settings);
   const isPackage = (extension) => extension.endsWith('.vsix');
+  const extensionsFolder = path.join(runFolder, 'extensions');
   linkExtensions(
-    data,
+    extensionsFolder,
     extensions.filter((extension) => !isPackage(extension)),
   );
   const token = crypto.randomBytes(24).toString('hex');
@@ -74,6 +75,8 @@ export async function startServer(options) {
     ...[
       '--server-data-dir',
       data,
+      '--extensions-dir',
+      extensionsFolder,
       '--builtin-extensions-dir',
       linkBuiltInExtensions(server, runFolder, builtIn, isLean),
     ],
@@ -209,11 +212,11 @@ function readSettings(file) {
   }
 }
 
-function linkExtensions(dataFolder, extensions) {
+function linkExtensions(extensionsFolder, extensions) {
   for (const folder of extensions) {
     const manifest = JSON.parse(fs.readFileSync(path.join(folder, 'package.json'), 'utf8'));
     const name = `${manifest.publisher}.${manifest.name}-${manifest.version}`;
-    const link = path.join(dataFolder, 'extensions', name);
+    const link = path.join(extensionsFolder, name);
     fs.mkdirSync(path.dirname(link), { recursive: true });
     fs.symlinkSync(path.resolve(folder), link);
   }

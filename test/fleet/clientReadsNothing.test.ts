@@ -29,6 +29,9 @@ const VIRTUAL_DOCUMENT_OPENERS = new Map([
   ['client/src/documents/promptFiles.ts', 'PROMPT_SCHEME'],
 ]);
 
+/** It edits the text of a settings file, which VS Code's API cannot do without losing comments. */
+const SETTINGS_EDITOR = 'client/src/settings/storeSettings.ts';
+
 interface SourceUses {
   readonly imports: readonly string[];
   /** `workspace.fs` for `vscode.workspace.fs`, also if it is destructured from `vscode.workspace`. */
@@ -78,6 +81,7 @@ function fileAccessesIn(name: string, text: string): string[] {
       .map((module) => `${name} imports ${module}`),
     ...accesses
       .filter((access) => FILE_READING_APIS.has(access))
+      .filter((access) => !(access === 'workspace.fs' && name === SETTINGS_EDITOR))
       .filter(
         (access) =>
           !(
@@ -90,7 +94,7 @@ function fileAccessesIn(name: string, text: string): string[] {
 }
 
 describe('the client', () => {
-  it('reads no files, but asks the server, which runs where the logs are', () => {
+  it('reads no files but the settings, and asks the server, which runs where the logs are', () => {
     assert.ok(files.length > 20);
     const fileAccesses = files.flatMap((file) =>
       fileAccessesIn(file, readFileSync(join(ROOT, file), 'utf8')),

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import oniguruma, { type IOptions } from 'vscode-oniguruma';
-import textmate, { type IGrammar } from 'vscode-textmate';
+import textmate, { type IGrammar, type Registry as GrammarRegistry } from 'vscode-textmate';
 
 // Node cannot tell the exports of these bundles.
 const { INITIAL, parseRawGrammar, Registry } = textmate;
@@ -23,7 +23,7 @@ export type Format = (typeof formats)[number];
 export const root = join(import.meta.dirname, '..', '..');
 const grammarFile = (format: string) => join(root, 'syntaxes', `${format}.tmLanguage.json`);
 
-let registry: Promise<Registry> | undefined;
+let registry: Promise<GrammarRegistry> | undefined;
 
 /** Returns the WebAssembly code of the regular expression engine. */
 export function engineCode(): Uint8Array<ArrayBuffer> {
@@ -31,7 +31,7 @@ export function engineCode(): Uint8Array<ArrayBuffer> {
   return new Uint8Array(readFileSync(join(dirname(main), 'onig.wasm')));
 }
 
-async function openRegistry(engine: IOptions): Promise<Registry> {
+async function openRegistry(engine: IOptions): Promise<GrammarRegistry> {
   await loadWASM(engine);
   return new Registry({
     onigLib: Promise.resolve({ createOnigScanner, createOnigString }),

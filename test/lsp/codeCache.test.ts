@@ -14,7 +14,9 @@ import { initialize } from '../support/lspClient.ts';
 
 /** Runs the server from `initialize` to `exit`. */
 async function serveOnce(codeCache: string): Promise<void> {
-  const server = spawn(process.execPath, [bundle('server.js'), '--stdio', `--code-cache=${codeCache}`], { env: { ...process.env, NODE_COMPILE_CACHE: undefined } });
+  const server = spawn(process.execPath, [bundle('server.js'), '--stdio', `--code-cache=${codeCache}`], {
+    env: { ...process.env, NODE_COMPILE_CACHE: undefined },
+  });
   const connection = createProtocolConnection(
     new StreamMessageReader(server.stdout),
     new StreamMessageWriter(server.stdin),

@@ -26,7 +26,10 @@ describe("the editor's settings", () => {
       timeline: { fields: ['Rtt', 7] },
     };
     const { invalid = [], ...valid } = parseSettings(section);
-    assert.deepEqual(invalid.map(({ pattern }) => pattern), ['empty', 'wrong']);
+    assert.deepEqual(
+      invalid.map(({ pattern }) => pattern),
+      ['empty', 'wrong'],
+    );
     assert.deepEqual(valid, {
       scope: 'open',
       servers: [

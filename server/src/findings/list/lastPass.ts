@@ -94,7 +94,8 @@ async function withInput(
   const isAllTime = span.from === -Infinity && span.to === Infinity;
   // Nobody picked the lines of a quiet pod's start script to ask about them.
   const isQuestion = isAllTime && (input.isAlone || isNotes || quietServersOf(cluster).length === 0);
-  const explanations = isQuestion && earlier.length + added.length === 0 ? explainLines(unused, text, context.isLocal) : [];
+  const explanations =
+    isQuestion && earlier.length + added.length === 0 ? explainLines(unused, text, context.isLocal) : [];
   const isRecognised = hasClients || snapshot.logs.length + answer.servers + earlier.length > 0;
   if (added.length + explanations.length === 0)
     return isRecognised && input.isAlone ? { ...answer, fromShortInput: true } : answer;
