@@ -1,10 +1,18 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { isError, isSearch, type LogFilter, type LogLineAnswer, type PageTarget } from '#protocol';
+import {
+  isError,
+  isSearch,
+  type LogFilter,
+  type LogLineAnswer,
+  type MergedLog,
+  type PageTarget,
+} from '#protocol';
 import type { Services } from '../services.ts';
 import { checkBoxesOf } from '../views/allLogs/checkBoxes.ts';
 import { pickFilter } from '../views/allLogs/filterPick.ts';
-import { withTemplate } from '../views/allLogs/filters.ts';
+import { DEFAULT_FILTER, withTemplate } from '../views/allLogs/filters.ts';
+import { isSameFilter } from '../views/allLogs/history.ts';
 import type { Anchor } from '../views/allLogs/layout.ts';
 import { isAllLogs } from '../views/allLogs/view.ts';
 import type { IncidentBranch } from '../views/incidents/branches.ts';
@@ -41,6 +49,25 @@ export async function showAllLogs(services: Services, target: AllLogsTarget): Pr
     isSearch(filter) || grep.length > 0 || counted ? { ...filter, grep, like: [], counted } : filter,
     hasMoved,
   );
+  const isLinkToLine = target && 'around' in target && !counted;
+  if (
+    !isLinkToLine ||
+    !anchor ||
+    !lacksLine(allLogs.merged, anchor) ||
+    isSameFilter(allLogs.filter, DEFAULT_FILTER)
+  )
+    return;
+  await allLogs.show(anchor, DEFAULT_FILTER);
+  vscode.window.setStatusBarMessage(
+    t('The filter hid this line, so it was removed. Undo restores it.'),
+    NOTICE_MS,
+  );
+}
+
+const NOTICE_MS = 10_000;
+
+function lacksLine({ rows, sources }: MergedLog, { uri, line }: Anchor): boolean {
+  return line !== undefined && !rows.some((row) => row.line === line && sources[row.source]?.uri === uri);
 }
 
 async function anchorOfTarget(services: Services, target: AllLogsTarget): Promise<Anchor | undefined> {

@@ -1,7 +1,7 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
 import { type LineLocation, wiresharkFilter } from '#protocol';
-import { openAt } from '../navigation/openAt.ts';
+import { isInView, openAt } from '../navigation/openAt.ts';
 import type { Services } from '../services.ts';
 
 /** A position in a document. Line and column are 0-based, and columns count UTF-16 units. */
@@ -24,9 +24,28 @@ export async function findReferencesAt({ slices }: Services, at: PositionArgumen
   await vscode.commands.executeCommand('editor.action.goToReferences');
 }
 
-/** Opens a line of a log, for a `file:line` link. */
+/** Opens a line of a log, for a `file:line` link in a hover. */
 export async function openLine(services: Services, { uri, line }: LineLocation): Promise<void> {
+  const editor = vscode.window.activeTextEditor;
+  if (editor?.viewColumn !== undefined) {
+    const origin = { uri: editor.document.uri, line: holdPlace(editor) };
+    services.correlations.remember({ origin, column: editor.viewColumn, places: new Map() });
+    // Otherwise the next preview would replace it.
+    await vscode.commands.executeCommand('workbench.action.keepEditor');
+  }
   await openAt(services, { uri: vscode.Uri.parse(uri), line }, { preview: true });
+}
+
+/** Brings the cursor into view, because every way back leads to it, and a hover does not move it. Returns its line. */
+function holdPlace(editor: vscode.TextEditor): number {
+  const { selection, visibleRanges } = editor;
+  if (isInView(editor, selection.active.line)) return selection.active.line;
+  const lines = visibleRanges.flatMap(({ start, end }) =>
+    Array.from({ length: end.line - start.line + 1 }, (_, index) => start.line + index),
+  );
+  const middle = lines[lines.length >> 1] ?? 0;
+  editor.selection = new vscode.Selection(middle, 0, middle, 0);
+  return middle;
 }
 
 export async function copyText({ text }: TextArgument): Promise<void> {

@@ -58,7 +58,7 @@ export function watchSamples(services: Services): vscode.Disposable {
     );
   const ofThisWindow = sampleOfWindow(services);
   // A failure to start the server is logged to the output channel.
-  if (ofThisWindow) showSample(services, ofThisWindow).catch(() => undefined);
+  if (ofThisWindow) showUntilClosed(services, ofThisWindow).catch(() => undefined);
   const check = (listLogs: () => Promise<string[]>): void => {
     closeIfMixed(services, listLogs).catch(() => undefined);
   };
@@ -72,6 +72,20 @@ export function watchSamples(services: Services): vscode.Disposable {
     }),
     services.incidents.onDidAnswer(() => check(listServerLogs)),
   );
+}
+
+/** Shows the sample of a window, unless the user has closed it. Its marker is deleted then, and `openInWindow` restores that. */
+async function showUntilClosed(services: Services, sample: Sample): Promise<void> {
+  const [marker] = await vscode.workspace.findFiles(COLLECTION_MARKER, null, 1);
+  if (!marker) return;
+  await showSample(services, sample);
+  const listener = services.bundles.onDidChange(() => {
+    if (services.bundles.isOpen(archiveOf(services, sample))) return;
+    listener.dispose();
+    const edit = new vscode.WorkspaceEdit();
+    edit.deleteFile(marker, { ignoreIfNotExists: true });
+    void vscode.workspace.applyEdit(edit);
+  });
 }
 
 const archiveOf = ({ dist }: Services, { archive }: Sample): vscode.Uri => vscode.Uri.joinPath(dist, archive);

@@ -75,6 +75,19 @@ export class Correlations implements vscode.Disposable {
     return visit;
   }
 
+  /** Lets *Back* undo a jump that is no correlation. The marks stay. */
+  remember(wayBack: WayBack): void {
+    const visit: Visit = {
+      correlation: undefined,
+      wayBack,
+      coversMarks: this.marked !== undefined,
+      marks: new Map(),
+      originColumn: wayBack.column,
+    };
+    this.#history = [...this.#history, visit].slice(-MAX_VISITS);
+    void vscode.commands.executeCommand('setContext', 'logLens.hasJumped', true);
+  }
+
   /**
    * Ends the latest visit, and returns it. The marks that it covered come back. If there were none, its answer stays
    * current, unmarked.
@@ -82,7 +95,7 @@ export class Correlations implements vscode.Disposable {
   leave(): Visit | undefined {
     const visit = this.#history.pop();
     if (!visit) return undefined;
-    const earlier = this.#history.at(-1);
+    const earlier = this.#history.findLast(({ correlation }) => correlation);
     visit.marks.clear();
     visit.stopUri = undefined;
     if (visit.coversMarks && earlier?.correlation) this.#show(earlier);

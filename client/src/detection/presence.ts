@@ -5,6 +5,7 @@ import { sendOpenTabs } from '../connection/openTabs.ts';
 
 interface Question {
   readonly version: number;
+  readonly wasShown: boolean;
   readonly answer: Promise<Subject | undefined>;
 }
 
@@ -48,16 +49,16 @@ export class Presence implements vscode.Disposable {
   subjectOf(document: vscode.TextDocument): Promise<Subject | undefined> {
     const { version, languageId } = document;
     const asked = this.#questions.get(document);
-    if (asked?.version === version) return asked.answer;
+    if (asked?.version === version && asked.wasShown === this.#isShown) return asked.answer;
     const text = languageId === 'markdown' ? document.getText() : startAndEndText(document);
     const answer = this.subjectOfPart(document, text);
-    this.#questions.set(document, { version, answer });
+    this.#questions.set(document, { version, wasShown: this.#isShown, answer });
     return answer;
   }
 
   /** Works like {@link subjectOf} for some lines of a document. */
   async subjectOfPart({ uri, languageId }: vscode.TextDocument, text: string): Promise<Subject | undefined> {
-    const params: SubjectParams = { uri: uri.toString(), languageId, text };
+    const params: SubjectParams = { uri: uri.toString(), languageId, text, isBesideLogs: this.#isShown };
     const subject = await this.#server.requestUnnoticed(requests.subject, params);
     if (subject === 'zookeeper') this.show();
     return subject ?? undefined;

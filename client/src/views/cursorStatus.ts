@@ -5,6 +5,7 @@ import {
   type CursorParams,
   formatDelta,
   formatSpan,
+  dayText,
   offsetText,
   requests,
   visibleText,
@@ -92,10 +93,10 @@ class CursorStatusItems implements vscode.Disposable {
   show(answer: CursorAnswer | null, uri: vscode.Uri, offsetMinutes = 0): void {
     const { instant, zone, deltaMs, spanMs, offsetMs = 0 } = answer ?? {};
     const clockError = clockErrorText(offsetMs);
-    const remark =
-      instant === undefined || offsetMinutes === 0
-        ? zone?.short
-        : `· ${timeWithSecondsText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`;
+    const isConverted = instant !== undefined && offsetMinutes !== 0;
+    const remark = isConverted
+      ? `· ${dayText(instant, offsetMinutes)} ${timeWithSecondsText(instant, offsetMinutes)} ${offsetText(offsetMinutes)}`
+      : zone?.short;
     if (this.shownUri !== uri.toString()) this.#setCommands(uri);
     this.shownUri = uri.toString();
     this.#showServer(answer ?? {});
@@ -109,7 +110,7 @@ class CursorStatusItems implements vscode.Disposable {
     showOrHide(
       this.#clock,
       zone &&
-        `$(clock) ${escapeLabel([zone.offset, remark, clockError && `· ${clockError}`].filter(Boolean).join(' '))}`,
+        `$(clock) ${escapeLabel([isConverted ? undefined : zone.day, zone.offset, remark, clockError && `· ${clockError}`].filter(Boolean).join(' '))}`,
       tooltip.filter(Boolean).join('\n'),
     );
     showOrHide(

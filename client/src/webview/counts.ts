@@ -38,7 +38,9 @@ export function countPerPixel(sorted: Float64Array, { from, to }: TimeSpan, coun
   let max = 0;
   let before = countBefore(sorted, from);
   for (let pixel = 0; pixel < counts.length; pixel++) {
-    const after = countBefore(sorted, from + (pixel + 1) * msPerPixel, before);
+    // The logs end with an event, so the last pixel includes its end.
+    const end = pixel === counts.length - 1 ? to + 1 : from + (pixel + 1) * msPerPixel;
+    const after = countBefore(sorted, end, before);
     counts[pixel] = after - before;
     max = Math.max(max, after - before);
     before = after;

@@ -7,10 +7,8 @@ import { roundedLength } from './span.ts';
 /** Formats `15 incidents among 5 servers. Press N for the next one.` */
 export function summaryText(model: TimelineModel): string {
   if (model.provisional) return t('Looking for errors, pauses and causes…');
-  const {
-    problems: { length },
-    notes,
-  } = model;
+  const { problems, undatedProblems = 0, notes } = model;
+  const length = problems.length + undatedProblems;
   // Without a finding, the notes say how far the all-clear goes.
   if (model.incidents.length + length === 0 && notes.length > 0) return notes.join(' ');
   return [
@@ -18,6 +16,7 @@ export function summaryText(model: TimelineModel): string {
     ...(length === 0
       ? []
       : [length === 1 ? t('1 problem was found.') : t('{0} problems were found.', length)]),
+    ...(undatedProblems > 0 ? [t('Not drawn, because their time is unknown: {0}.', undatedProblems)] : []),
     ...incompleteTexts(model),
   ].join(' ');
 }

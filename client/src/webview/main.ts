@@ -43,8 +43,12 @@ window.addEventListener('message', ({ data }: MessageEvent<ToPage>) => {
       page?.showNotes(data.notes);
       return;
     case 'timeline': {
-      elementById('buttons').hidden = !data.timeline;
+      for (const id of ['buttons', 'overview', 'stage', 'legend'])
+        elementById(id).classList.toggle('empty', !data.timeline);
       if (!data.timeline) {
+        page = undefined;
+        document.querySelector('tbody')?.replaceChildren();
+        for (const id of ['range', 'messages', 'keys']) elementById(id).hidden = true;
         elementById('span').textContent = '';
         elementById('announcement').textContent = t(
           'No ZooKeeper server log was found. Open a folder or an archive of logs to see the timeline.',

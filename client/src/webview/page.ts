@@ -110,7 +110,10 @@ export class TimelinePage {
     const { lanes, noted, provisional } = this.model;
     const isUntouched = provisional && this.lane === 0;
     const node = isUntouched ? model.incidents[0]?.first.node : lanes[this.lane]?.node;
-    this.view = this.#showsAll ? model : clampSpan(this.view, model);
+    // Another time zone moves all times together.
+    const shiftMs = lengthOf(model) === lengthOf(this.model) ? model.from - this.model.from : 0;
+    const view = { from: this.view.from + shiftMs, to: this.view.to + shiftMs };
+    this.view = this.#showsAll ? model : clampSpan(view, model);
     this.incident = [same, index].find((found) => found >= 0);
     this.model = { ...withLanesInPlace(model, this.model), noted };
     this.timeFormatter = new TimeFormatter(model.zone);

@@ -2,7 +2,7 @@
 
 import { hasZooKeeperLine } from '../formats/notes/clientText.ts';
 import type { Subject, SubjectParams } from '../protocol/methods.ts';
-import { quotesIds } from '../protocol/notes.ts';
+import { quotesIds, withoutOtherIds } from '../protocol/notes.ts';
 import { LogCatalogue } from './catalogue.ts';
 import { isFromOtherProgram, isLog, type LogFile, orGenericLog } from './logFile.ts';
 
@@ -12,7 +12,8 @@ export async function findSubject(catalogue: LogCatalogue, params: SubjectParams
   const isMarkdown = languageId === 'markdown';
   const isWritten = isMarkdown || uri.startsWith('untitled:');
   // Other programs have sessions too, so the ids in their records do not count.
-  const hasIds = quotesIds(isWritten ? text : withoutRecords(text));
+  const written = isWritten ? text : withoutRecords(text);
+  const hasIds = quotesIds(params.isBesideLogs ? written : withoutOtherIds(written));
   if (hasIds || hasZooKeeperLine(text)) return 'zookeeper';
 
   const unsaved = { version: 0, text, isMarkdown };

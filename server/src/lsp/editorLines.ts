@@ -1,5 +1,7 @@
-// A lone carriage return, as from a progress bar, ends a line in an editor, but not for the engine or for grep.
+// Converts between the lines of a file and those of an editor. Unsaved edits move them. So does a lone carriage
+// return, as from a progress bar, which ends a line in an editor, but not for the engine or for grep.
 import type { Location } from 'vscode-languageserver/node';
+import type { TextDocument } from 'vscode-languageserver-textdocument';
 import { mapLines } from '../files/excerpts/documentLines.ts';
 import type { LogFile } from '../files/logFile.ts';
 import { findLoneCrs, hasLoneCr } from '../files/loneCrs.ts';
@@ -7,12 +9,22 @@ import { fileOf } from '../files/partAt.ts';
 import { bisect, countBelow } from '../log/bisect.ts';
 import { MAX_DOCUMENT_BYTES } from '../protocol/units.ts';
 import type { Editor } from './editor.ts';
+import { findMovedLines } from './unsavedEdits.ts';
 
 /** How many bytes one answer searches in logs that are not open. */
 const MAX_CLOSED_BYTES = 64 << 20;
 
 /** For each lone carriage return in a file, the 0-based line that has it. */
 const breaksByFile = new WeakMap<LogFile, readonly number[]>();
+
+/** For each line of a file, its line in one version of an edited document. */
+interface MovedLines {
+  readonly file: LogFile;
+  readonly version: number;
+  readonly lines: readonly number[] | undefined;
+}
+
+const movedByDocument = new WeakMap<TextDocument, MovedLines>();
 
 /** Converts the lines in an answer to those that the editor shows. `uris` are its logs, the most relevant first. */
 export async function toEditorLines<Answer>(
@@ -32,7 +44,22 @@ export async function toEditorLines<Answer>(
     // An unreadable log is reported in the answer.
     breaksByFile.set(file, await findLoneCrs(file).catch(() => []));
   }
-  return convert(answer, editor, (line, breaks) => line + countBelow(breaks, line));
+  for (const document of editor.documents.all.all()) await findEdits(document, files.get(document.uri));
+  return convert(
+    answer,
+    editor,
+    (line, breaks) => line + countBelow(breaks, line),
+    (line, moved) => moved[line] ?? line,
+  );
+}
+
+async function findEdits(document: TextDocument, file: LogFile | undefined): Promise<void> {
+  const { version, uri } = document;
+  const known = movedByDocument.get(document);
+  if (!file || !uri.startsWith('file:') || !isShownAsRead(file)) return;
+  if (known?.file === file && known.version === version) return;
+  const lines = await findMovedLines(file, document).catch(() => undefined);
+  movedByDocument.set(document, { file, version, lines });
 }
 
 /** Like {@link toEditorLines}, for the result of References or Go to Definition. */
@@ -47,21 +74,34 @@ export const locationsInEditor = (locations: Location[], editor: Editor): Promis
 export function toEngineLines<Answer>(answer: Answer, editor: Editor): Answer {
   const countAbove = (line: number, breaks: readonly number[]): number =>
     bisect(breaks.length, (index) => (breaks[index] ?? 0) + index >= line);
-  return convert(answer, editor, (line, breaks) => line - countAbove(line, breaks));
+  return convert(
+    answer,
+    editor,
+    (line, breaks) => line - countAbove(line, breaks),
+    (line, moved) => Math.max(0, countBelow(moved, line + 1) - 1),
+  );
 }
+
+type ConvertLine = (line: number, lines: readonly number[]) => number;
 
 function convert<Answer>(
   answer: Answer,
   editor: Editor,
-  convertLine: (line: number, breaks: readonly number[]) => number,
+  byBreaks: ConvertLine,
+  byEdits: ConvertLine,
 ): Answer {
-  const breaksByUri = new Map<string, readonly number[]>();
+  const converters = new Map<string, (line: number) => number>();
   for (const file of editor.workspace.catalogue.known()) {
     const breaks = breaksByFile.get(file) ?? [];
-    if (breaks.length > 0 && endsLinesAtCr(editor, file.uri)) breaksByUri.set(file.uri, breaks);
+    const document = editor.documents.all.get(file.uri);
+    const edits = document && movedByDocument.get(document);
+    const moved = edits?.file === file ? edits.lines : undefined;
+    if (breaks.length > 0 && endsLinesAtCr(editor, file.uri))
+      converters.set(file.uri, (line) => byBreaks(line, breaks));
+    else if (moved) converters.set(file.uri, (line) => byEdits(line, moved));
   }
-  if (breaksByUri.size === 0) return answer;
-  return mapLines(answer, (uri, line) => convertLine(line, breaksByUri.get(fileOf(uri)) ?? []));
+  if (converters.size === 0) return answer;
+  return mapLines(answer, (uri, line) => converters.get(fileOf(uri))?.(line) ?? line);
 }
 
 /** VS Code ends a line there, and sends line feeds. Neovim keeps the character in its line, and sends it. */

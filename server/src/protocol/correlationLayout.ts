@@ -110,10 +110,13 @@ export function layOutCorrelation(
   const keyLines = takeNew([...namedActions(answer), ...rankKeyLines(answer, nameOf)]);
   const traffic = takeNew(foldedTraffic(answer));
   const hasRoom = room === undefined;
-  // The leader's error about another follower has the text of the other end.
+  // The leader's error about another follower has the text of its error about this one.
+  const isLikeMarked = (line: ListedLine, { uri, marked }: LogHits): boolean =>
+    uri === line.uri &&
+    marked?.text === line.text &&
+    (marked.isOtherEnd === true || (marked.rule === 'connection' && marked.line !== line.line));
   const isOfOtherPeer = (line: ListedLine): boolean =>
-    isOfOtherConnection(line, answer.incident) ||
-    ends.some(({ uri, text }) => uri === line.uri && text === line.text);
+    isOfOtherConnection(line, answer.incident) || ranked.some((log) => isLikeMarked(line, log));
   const events = keyLines.filter(
     (line, rank) =>
       !isOfOtherPeer(line) && (hasRoom || !repeatsEvent(line, [...ends, ...keyLines.slice(0, rank)])),

@@ -32,6 +32,8 @@ export interface CursorAnswer {
   zone?: LogTimeZone & {
     /** `+08:00`, at the cursor. */
     offset: string;
+    /** The date at the cursor in that time zone, which the compact view hides. */
+    day: string;
     /** A brief form of the reason: `from GC log`. */
     short: string;
   };

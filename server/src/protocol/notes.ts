@@ -62,3 +62,7 @@ const ZOOKEEPER_WORD = /zookeeper|\bzk|\b(?:znodes?|myid|zoo\.cfg)\b/i;
 /** Whether a text has one of ZooKeeper's ids. A long number counts only if the text mentions ZooKeeper. */
 export const quotesIds = (text: string): boolean =>
   NAMED_ID.test(text) || (ZOOKEEPER_WORD.test(text) && BARE_ID.test(text));
+
+/** Removes the numbers of 16 hex digits, unless the text mentions ZooKeeper. Few servers have a myid above 15. */
+export const withoutOtherIds = (text: string): string =>
+  ZOOKEEPER_WORD.test(text) ? text : text.replace(/\b0x[\da-f]{16}\b/gi, '');

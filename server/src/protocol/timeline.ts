@@ -20,6 +20,8 @@ export interface Timeline {
   noWrites?: { from: number; to: number }[];
   /** Faults that caused no incident. */
   problems: Problem[];
+  /** The number of further problems, whose time is unknown. Absent if there are none. */
+  undatedProblems?: number;
   /** The changes that operators made. */
   changes: Change[];
   lanes: Lane[];

@@ -17,8 +17,23 @@ export interface History {
 
 export const isSameFilter = (a: LogFilter, b: LogFilter): boolean => JSON.stringify(a) === JSON.stringify(b);
 
-/** Only the last state is stored, so after a reload Undo leads from it to the default filter. */
-export function restoredHistory(state: ViewState = { filter: DEFAULT_FILTER, anchor: {} }): History {
-  const initial = { state: { ...state, filter: DEFAULT_FILTER } };
-  return isSameFilter(state.filter, DEFAULT_FILTER) ? initial : { state, previous: initial };
+const MAX_STORED_STATES = 20;
+
+/** Lists the states before the current one, the oldest first, to be stored. */
+export function earlierStates({ previous }: History): ViewState[] {
+  const states: ViewState[] = [];
+  for (let entry = previous; entry && states.length < MAX_STORED_STATES; entry = entry.previous)
+    states.unshift(entry.state);
+  return states;
+}
+
+/** Rebuilds a history after a reload. Its first state has the default filter. */
+export function restoredHistory(
+  state: ViewState = { filter: DEFAULT_FILTER, anchor: {} },
+  earlier: readonly ViewState[] = [],
+): History {
+  let history: History = { state: { ...(earlier[0] ?? state), filter: DEFAULT_FILTER } };
+  for (const next of [...earlier, state])
+    if (!isSameFilter(next.filter, history.state.filter)) history = { state: next, previous: history };
+  return history;
 }

@@ -17,7 +17,7 @@ import { IN_BACKGROUND } from '../../navigation/openDocument.ts';
 import { watchUser } from '../../navigation/watchUser.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { effectiveFilter } from './filters.ts';
-import { type History, isSameFilter, restoredHistory, type ViewState } from './history.ts';
+import { earlierStates, type History, isSameFilter, restoredHistory, type ViewState } from './history.ts';
 import { LateData } from './lateData.ts';
 import { type Anchor, findingsToMark, type Layout, layOut, lineOf, withRow } from './layout.ts';
 import { followsEnd, keepPlace, questionInView } from './place.ts';
@@ -46,6 +46,7 @@ interface Drawn {
 }
 
 const STATE_KEY = 'allLogs';
+const EARLIER_KEY = 'allLogs.earlier';
 /** A longer document starts afresh when it grows, because VS Code hides texts above 50 MB from extensions. */
 const MAX_CHARACTERS = 12_000_000;
 const EDGE_DELAY_MS = 300;
@@ -83,7 +84,10 @@ export class AllLogs implements vscode.Disposable {
     this.#server = server;
     this.#incidents = incidents;
     this.#storage = storage;
-    this.#history = this.#answered = restoredHistory(storage.get<ViewState>(STATE_KEY));
+    this.#history = this.#answered = restoredHistory(
+      storage.get<ViewState>(STATE_KEY),
+      storage.get<ViewState[]>(EARLIER_KEY),
+    );
     this.lateData = new LateData(this, server);
     this.#listeners = vscode.Disposable.from(
       this.#changed,
@@ -315,6 +319,7 @@ export class AllLogs implements vscode.Disposable {
       if (!merged || history !== this.#history) return undefined;
       this.#answered = history;
       void this.#storage.update(STATE_KEY, history.state);
+      void this.#storage.update(EARLIER_KEY, earlierStates(history));
       return await this.#draw({ merged, question, filter, hasMoved });
     } finally {
       if (history === this.#history) this.#history = this.#answered;

@@ -141,7 +141,8 @@ export class CompactView implements vscode.Disposable {
     if (!this.#editors.has(editor) && editor.viewColumn !== undefined && this.#supports(document)) {
       const load = async (): Promise<Blocks> => {
         const options = {
-          isNarrow: document.languageId === 'tcpmon-export' && (await isNarrow(editor)),
+          isNarrow:
+            /^(?:tcpmon-export|packet-capture)$/.test(document.languageId) && (await isNarrow(editor)),
           offsetMinutes: this.#incidents.answer?.zoneOffsetMinutes,
         };
         const blocks = this.isShownIn(document) ? blocksInView(editor) : [];

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { shift } from '../../log/instant.ts';
-import { formatSpan } from '../../protocol/spans.ts';
+import { formatDuration, formatSpan } from '../../protocol/spans.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../cluster.ts';
 import { formatServerList, serverName } from '../names.ts';
 import { leadershipFollowedIn } from '../state/roles/leaders.ts';
@@ -78,6 +78,11 @@ function expiryText(troubles: readonly TroubleMessage[], serverList: string): st
   const effective = troubles.filter(({ tookEffect }) => tookEffect === 'yes');
   const count = effective.reduce((sum, trouble) => sum + trouble.count, 0);
   if (count === 1) return t('{0} expired a session', serverList);
+  const times = effective.map(({ at }) => at);
+  const spreadMs = Math.max(...times) - Math.min(...times);
+  // The text stands beside the time of the first.
+  if (spreadMs >= 1_000)
+    return t('{0} expired {1} sessions within {2}', serverList, count, formatDuration(spreadMs));
   if (count > 1) return t('{0} expired {1} sessions', serverList, count);
   return troubles.every(({ tookEffect }) => tookEffect === 'no')
     ? t('{0} logged expiries that never took effect', serverList)

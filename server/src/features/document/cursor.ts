@@ -5,7 +5,8 @@ import { type Clock, correctedStepMs } from '../../log/clock.ts';
 import type { Dialect } from '../../log/format.ts';
 import type { Instant } from '../../log/instant.ts';
 import { type LineSource, recordAtLine, type RecordSpan } from '../../log/lineSource.ts';
-import { offsetLabel } from '../../log/zone.ts';
+import { offsetLabel, offsetMinutes } from '../../log/zone.ts';
+import { dayText } from '../../protocol/zoneTexts.ts';
 import type { CursorAnswer, CursorParams } from '../../protocol/cursor.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import type { AddressBook } from '../../workspace/nodes/addressBook.ts';
@@ -62,6 +63,7 @@ function timesAt(
       assumed,
       ...(plusMinusMs === undefined ? {} : { plusMinusMs }),
       offset: offsetLabel(at, name),
+      day: dayText(at, offsetMinutes(name, at)),
       short: shortReason(clock),
     },
     ...(previous === undefined ? {} : { deltaMs: at - previous }),

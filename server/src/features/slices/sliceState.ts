@@ -1,8 +1,9 @@
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
-import { isLog, orGenericLog } from '../../files/logFile.ts';
+import { isLog, type LogFile, orGenericLog } from '../../files/logFile.ts';
+import { rotationsOf } from '../../files/slices/rotationsOf.ts';
 import { lineOfHit, sizeOf, isSliceCurrent } from '../../files/slices/sliceText.ts';
-import { parseSliceUri, sourceUriOf } from '../../protocol/documentUris.ts';
+import { parseSliceUri, type Slice, sourceUriOf } from '../../protocol/documentUris.ts';
 import type {
   NamedLog,
   LogDisplayInfo,
@@ -27,6 +28,17 @@ export async function sliceState(
   if (!slice) throw new CannotAnswer(t('{0} is not a valid log slice. Open the log again.', params.slice));
   const name = workspace.shownPath(slice.source);
   const log = orGenericLog(await workspace.catalogue.find(slice.source));
+  const isCurrent = isLog(log) && (await isSliceCurrent(log, slice, signal));
+  const rotated = isCurrent ? undefined : await findRotated(workspace, slice, signal);
+  if (rotated)
+    return {
+      state: 'replaced',
+      words: t(
+        '{0} was rotated. This slice and the lines after it are now in {1}.',
+        name,
+        workspace.shownPath(rotated.uri),
+      ),
+    };
   if (!isLog(log)) {
     const explanation =
       log.problem === 'unreadable'
@@ -34,11 +46,28 @@ export async function sliceState(
         : t('{0} is no longer a log file. This slice shows its earlier content.', name);
     return { state: 'gone', words: explanation };
   }
-  if (!(await isSliceCurrent(log, slice, signal))) return { state: 'replaced', words: replacedText(name) };
+  if (!isCurrent) return { state: 'replaced', words: replacedText(name) };
   if (params.isEnd && sizeOf(await log.timeIndex(signal ? { signal } : {})) > slice.toByte) {
     return { state: 'grown', words: t('{0} has grown. Click "Later" to see the new lines.', name) };
   }
   return { state: 'same' };
+}
+
+/** The newest files beside a log that are tried. */
+const MAX_ROTATED = 3;
+
+/** Finds the file beside a slice's log that has the slice's text now. */
+async function findRotated(
+  workspace: Workspace,
+  slice: Slice,
+  signal?: AbortSignal,
+): Promise<LogFile | undefined> {
+  if (!slice.source.startsWith('file:')) return undefined;
+  for (const uri of (await rotationsOf(slice.source)).slice(0, MAX_ROTATED)) {
+    const log = orGenericLog(await workspace.catalogue.find(uri));
+    if (isLog(log) && (await isSliceCurrent(log, slice, signal))) return log;
+  }
+  return undefined;
 }
 
 /**

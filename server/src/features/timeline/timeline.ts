@@ -71,6 +71,9 @@ export async function timeline(
     incidents,
     noWrites: writeStops(incidents, clusterIncidents.history),
     problems,
+    ...(problems.length < answer.problems.length && {
+      undatedProblems: answer.problems.length - problems.length,
+    }),
     changes: changes.filter(({ instant: at }) => at <= span.to),
     lanes: lanes.map(({ lane }) => lane),
     clients: await clientLanes(snapshot, clusterIncidents, control),
