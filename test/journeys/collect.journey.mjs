@@ -93,4 +93,6 @@ async function collectAndOpen(workbench, folder) {
   await page.waitForURL(/logs-\d{4}/);
   await page.locator('.monaco-list-row', { hasText: 'Full GC' }).first().waitFor();
   await workbench.screenshot('collect-opened');
+  await workbench.clickTreeRow('Incidents', 'Incomplete');
+  await workbench.webview().getByText('typo.invalid: Nothing could be collected').waitFor();
 }

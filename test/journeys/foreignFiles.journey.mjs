@@ -160,7 +160,8 @@ async function writeFolder(folder) {
   const others = {
     'shop.log': APPLICATION_LOG.join('\n'),
     'todo.txt': 'Call the plumber\n',
-    'hashes.md': '# FNV\n\n```c\nuint64_t hash = 0xcbf29ce484222325;\n```\n',
+    'hashes.md':
+      '# FNV\n\n```c\nuint64_t hash = 0xcbf29ce484222325;\n```\n\nsession id: 0x7f3a9c2b44d1e005\n',
     'registry-gc.log': '2026-03-02 10:00:00 INFO marking blobs\n2026-03-02 10:00:09 INFO 12 blobs deleted\n',
     // A zip archive without entries.
     'assets.zip': Buffer.concat([Buffer.from('PK\x05\x06'), Buffer.alloc(18)]),

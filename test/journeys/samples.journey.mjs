@@ -122,6 +122,19 @@ async function assertSampleStaysClosed(workbench, ownCounts) {
   await assertThroughout(4_000, assertOnlyOwnLogs);
 }
 
+async function staysClosedAfterReload(page, input) {
+  const archive = page.locator('.monaco-list-row', { hasText: /-incident\.tar\.zst/ });
+  await archive.hover();
+  await archive.locator('.action-label').last().click();
+  await archive.waitFor({ state: 'hidden' });
+  await input.runCommand('View: Close All Editors');
+  const loaded = page.waitForEvent('load');
+  await input.runCommand('Reload Window');
+  await loaded;
+  await page.locator('.statusbar-item').nth(2).waitFor();
+  await assertThroughout(6_000, async () => assert.equal(await page.locator('.tab').count(), 0));
+}
+
 async function openBesideOwnLog(workbench) {
   const { page } = workbench;
   await page.locator('.tab', { hasText: 'checkout.log' }).click();
@@ -155,6 +168,7 @@ async function openBesideOwnLog(workbench) {
       /^2 incidents · 5 servers · 2023-10-25/,
     );
   });
+  await staysClosedAfterReload(second, input);
   // Unlike closing the page, navigating away lets VS Code shut down its extension host.
   await second.goto('about:blank');
   await second.close();

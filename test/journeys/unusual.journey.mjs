@@ -60,6 +60,20 @@ async function findRoot(workbench) {
     'the cursor on the root',
   );
   await workbench.screenshot('unusual-in-all-logs');
+
+  // A filter that hides the line gives way.
+  await workbench.runFromContextMenu('Hide Lines Like This');
+  await eventually(workbench.statusBarText, (text) => text.includes('not "'), 'the filter');
+  await workbench.clickTreeRow('Incidents', 'Unusual');
+  await workbench.followLink(root);
+  await eventually(
+    workbench.statusBarText,
+    (text) => text.includes('The filter hid this line'),
+    'the notice',
+  );
+  await assertEventually(async () =>
+    assert.match(await workbench.lineText((await workbench.cursorPosition()).line), /egress\.limit/),
+  );
 }
 
 function isInView(element) {

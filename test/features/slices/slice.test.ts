@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, chmodSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, chmodSync, readFileSync, rmSync, renameSync, writeFileSync } from 'node:fs';
 import { after, describe, it } from 'node:test';
 import {
   CancellationTokenSource,
@@ -439,6 +439,15 @@ describe('in a slice', () => {
     assert.equal(correlation.pivot.line, traceLine);
     const later = await requestSlice(client, { slice: end.uri, step: 'later' });
     assert.equal(linesOf(later).at(-1), record(RECORDS).trimEnd());
+  });
+
+  it('names the file that has its lines after a rotation', NEEDS_UNLINK, async () => {
+    const { client, folder, answer } = await inSlice();
+    renameSync(folder.at('node1/zookeeper.log'), folder.at('node1/zookeeper.log.1'));
+    writeFileSync(folder.at('node1/zookeeper.log'), record(RECORDS));
+    const params = { slice: answer.uri, isEnd: false };
+    const { words } = await client.connection.sendRequest<SliceState>(requests.sliceState, params);
+    assert.match(words ?? '', /zookeeper\.log was rotated\..* now in \S*zookeeper\.log\.1\./);
   });
 
   it('requests are refused after the log was replaced', NEEDS_UNLINK, async () => {
