@@ -39,7 +39,8 @@ export default async (open) => {
       assert.equal((await workbench.activeTab()).name, 'zookeeper.log');
       assert.equal((await workbench.cursorPosition()).line, lineWith('Unexpected exception'));
     });
-    await eventually(() => workbench.isReadable('[P.]', 0), Boolean, 'the flags of the packet');
+    await workbench.runCommand('View: Three Columns Editor Layout');
+    await eventually(() => workbench.isReadable('[P.]', 0), Boolean, 'the flags in a narrow pane');
     await workbench.screenshot('from-packet-panes');
   } finally {
     fs.rmSync(parent, { recursive: true });

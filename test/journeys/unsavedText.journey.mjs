@@ -64,9 +64,7 @@ async function pasteTwice(workbench) {
   assert.equal(hover.match(/counter/g).length, 1, hover);
   await workbench.goToLine(4);
   await workbench.press('Control+Alt+k');
-  await workbench.waitForFinding(/fsync|disk/i);
-console.log(await workbench.pickItems()); await workbench.page.waitForTimeout(3000);
-  const items = await workbench.pickItems();console.log(items);
+  const items = await workbench.waitForFinding(/fsync|disk/i);
   await workbench.screenshot('pasted-twice');
   await workbench.press('Escape');
   await workbench.runCommand('View: Revert and Close Editor');

@@ -25,7 +25,7 @@ describe("the editor's settings", () => {
       codeLens: { enabled: true },
       timeline: { fields: ['Rtt', 7] },
     };
-    const { invalid = [], ...valid } = parseSettings(section);
+    const { invalid, ...valid } = parseSettings(section);
     assert.deepEqual(
       invalid.map(({ pattern }) => pattern),
       ['empty', 'wrong'],
@@ -63,13 +63,16 @@ describe("the editor's settings", () => {
       clockOffsets: { a: 'late', b: '', c: {}, d: '1s' },
       codeLens: { enabled: 'yes' },
     };
-    const { invalid = [], ...valid } = parseSettings(section);
+    const { invalid, ...valid } = parseSettings(section);
     assert.equal(invalid.length, 6);
-    assert.deepEqual(valid, {
-      ...DEFAULT_SETTINGS,
-      zones: [{ pattern: 'd', value: 'Europe/Berlin' }],
-      offsets: [{ pattern: 'd', value: 1000 }],
-    });
+    assert.deepEqual(
+      { ...valid, invalid: [] },
+      {
+        ...DEFAULT_SETTINGS,
+        zones: [{ pattern: 'd', value: 'Europe/Berlin' }],
+        offsets: [{ pattern: 'd', value: 1000 }],
+      },
+    );
     assert.equal(parseSettings({ correlate: { maxPerLog: 2.9 } }).maxPerLog, 2);
   });
 });

@@ -2,9 +2,6 @@ import { t } from '#translate';
 import * as vscode from 'vscode';
 import {
   BUNDLE_SCHEME,
-  type BundleBytes,
-  type BundleEntry,
-  type BundleParams,
   type BundleReadParams,
   bundleRequests,
   type BundleStat,

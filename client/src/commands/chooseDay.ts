@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type DaysParams, requests, type TimeOnDay } from '#protocol';
+import { type DaysParams, requests } from '#protocol';
 import { sendOpenTabs } from '../connection/openTabs.ts';
 import { withProgress } from '../connection/serverRequests.ts';
 import type { Services } from '../services.ts';

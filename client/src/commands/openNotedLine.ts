@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type NotesAnswer, type NotesParams, requests } from '#protocol';
+import { type NotesParams, requests } from '#protocol';
 import { withProgress } from '../connection/serverRequests.ts';
 import { fileOf } from '../correlation/correlations.ts';
 import type { Services } from '../services.ts';

@@ -1,14 +1,7 @@
 // Opens a sample so that it never mixes with the user's logs: beside them, it gets a window of its own.
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import {
-  BUNDLE_SCHEME,
-  COLLECTION_MARKER,
-  type InventoryAnswer,
-  type OwnersAnswer,
-  requests,
-  sourceUriOf,
-} from '#protocol';
+import { BUNDLE_SCHEME, COLLECTION_MARKER, requests, sourceUriOf } from '#protocol';
 import { type Sample, SAMPLES } from '../bundles/samples.ts';
 import { isHandledLog } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';

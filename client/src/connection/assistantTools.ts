@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { type AskAnswer, type AskParams, requests } from '#protocol';
+import { type AskParams, requests } from '#protocol';
 import type { ServerProcess } from './languageClient.ts';
 import { sendOpenTabs } from './openTabs.ts';
 

@@ -1,5 +1,5 @@
 import * as vscode from 'vscode';
-import { type InventoryAnswer, type LogDisplayInfo, requests } from '#protocol';
+import { type InventoryAnswer, requests } from '#protocol';
 import { hasClientLines, hasLogLines, hasPastedLines } from './contentChecks.ts';
 import { isHandledLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';
 import { sendOpenTabs } from '../connection/openTabs.ts';

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type RecogniseAnswer, requests } from '#protocol';
+import { requests } from '#protocol';
 import { escapeNotification } from '../views/labels.ts';
 import { mayBeExport, type ServerProcess } from '../connection/languageClient.ts';
 import { openLine } from '../navigation/openAt.ts';

@@ -1,6 +1,6 @@
 import * as path from 'node:path';
 import * as vscode from 'vscode';
-import { BUNDLE_SCHEME, type RecogniseAnswer, type RecogniseParams, requests } from '#protocol';
+import { BUNDLE_SCHEME, type RecogniseParams, requests } from '#protocol';
 import { isOtherProgramLog } from './clientLogs.ts';
 import { hasKnownKeywords, hasLogLines } from './contentChecks.ts';
 import { isOnlyNamedLikeLog, type ServerProcess, startAndEndText } from '../connection/languageClient.ts';

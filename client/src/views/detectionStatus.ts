@@ -3,7 +3,6 @@ import * as vscode from 'vscode';
 import {
   type DetectionAnswer,
   type DetectionParams,
-  type RecogniseAnswer,
   requests,
   visibleText,
   zoneLabel,

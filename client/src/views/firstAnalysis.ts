@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import * as vscode from 'vscode';
-import { type InventoryAnswer, requests } from '#protocol';
+import { requests } from '#protocol';
 import { isHandledLog, type ServerProcess } from '../connection/languageClient.ts';
 import { isBesideServerLogs } from '../detection/clientLogs.ts';
 import type { Presence } from '../detection/presence.ts';

@@ -29,6 +29,9 @@ export function nearestTime(sorted: Float64Array, at: number, tolerance: number)
   return Math.abs(closest - at) <= tolerance ? closest : undefined;
 }
 
+/** Times are sent in whole milliseconds, so the last may have been rounded up. */
+const LAST_MS = 1;
+
 /**
  * Counts the times in each pixel exactly, and returns the highest count. The cost depends on the number of
  * pixels, not of times.
@@ -39,7 +42,7 @@ export function countPerPixel(sorted: Float64Array, { from, to }: TimeSpan, coun
   let before = countBefore(sorted, from);
   for (let pixel = 0; pixel < counts.length; pixel++) {
     // The logs end with an event, so the last pixel includes its end.
-    const end = pixel === counts.length - 1 ? to + 1 : from + (pixel + 1) * msPerPixel;
+    const end = pixel === counts.length - 1 ? to + LAST_MS : from + (pixel + 1) * msPerPixel;
     const after = countBefore(sorted, end, before);
     counts[pixel] = after - before;
     max = Math.max(max, after - before);

@@ -23,7 +23,12 @@ import type { Workspace } from '../workspace/workspace.ts';
 
 /** The documents that the editor has open and synchronises. */
 export class Documents implements OpenTexts {
-  readonly all = new TextDocuments(TextDocument);
+  readonly all = new TextDocuments<TextDocument>({
+    create: (...parts) => TextDocument.create(...parts),
+    // A change of language reopens a document with its latest text, and may overtake the edit that led to it.
+    update: (document, changes, version) =>
+      version > document.version ? TextDocument.update(document, changes, version) : document,
+  });
   /**
    * The last text that was sent with a request. Its version is negative, so that it never equals that of a
    * synchronised document.

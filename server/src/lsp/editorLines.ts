@@ -6,10 +6,10 @@ import { mapLines } from '../files/excerpts/documentLines.ts';
 import type { LogFile } from '../files/logFile.ts';
 import { findLoneCrs, hasLoneCr } from '../files/loneCrs.ts';
 import { fileOf } from '../files/partAt.ts';
+import { findMovedLines } from '../files/unsavedEdits.ts';
 import { bisect, countBelow } from '../log/bisect.ts';
 import { MAX_DOCUMENT_BYTES } from '../protocol/units.ts';
 import type { Editor } from './editor.ts';
-import { findMovedLines } from './unsavedEdits.ts';
 
 /** How many bytes one answer searches in logs that are not open. */
 const MAX_CLOSED_BYTES = 64 << 20;
@@ -56,9 +56,9 @@ export async function toEditorLines<Answer>(
 async function findEdits(document: TextDocument, file: LogFile | undefined): Promise<void> {
   const { version, uri } = document;
   const known = movedByDocument.get(document);
-  if (!file || !uri.startsWith('file:') || !isShownAsRead(file)) return;
+  if (!file || version === 1 || !uri.startsWith('file:') || !isShownAsRead(file)) return;
   if (known?.file === file && known.version === version) return;
-  const lines = await findMovedLines(file, document).catch(() => undefined);
+  const lines = await findMovedLines(file, document.getText()).catch(() => undefined);
   movedByDocument.set(document, { file, version, lines });
 }
 

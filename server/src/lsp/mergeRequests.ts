@@ -100,8 +100,9 @@ export async function listNotes(
 export const readNotesFormat = (_: Context, { notesUri = '' }: NotesParams): Promise<NotesFormat> =>
   formatOfNotes(notesUri);
 
-export const appendNote = (_: Context, { notesUri, base64 }: NotesAddition): Promise<void> =>
-  appendToNotes(notesUri, Buffer.from(base64, 'base64'));
+export async function appendNote(_: Context, { notesUri, base64 }: NotesAddition): Promise<undefined> {
+  await appendToNotes(notesUri, Buffer.from(base64, 'base64'));
+}
 
 export async function writeNote(
   { editor }: Context,

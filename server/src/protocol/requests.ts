@@ -145,7 +145,7 @@ export const requests = {
   /** The encoding and line ends of the notes, and whether they can be written. */
   notesFormat: request<NotesParams, NotesFormat>('logLens/notesFormat'),
   /** Appends to the notes, where saving them in the editor would change what they have. */
-  appendToNotes: request<NotesAddition, void>('logLens/appendToNotes'),
+  appendToNotes: request<NotesAddition, undefined>('logLens/appendToNotes'),
   /** The summary, an incident, a problem, a session or some log lines as a page for the editor. */
   page: request<PageParams, EditorPage>('logLens/page'),
   /** A question that an assistant asks through a tool; the answer is text. */

@@ -35,14 +35,28 @@ export async function serveTools(offer: ToolServer): Promise<void> {
   };
   const onerror = (): void => warn(t('mcp: ignored a line that is not one JSON-RPC 2.0 message'));
   const connection = serveStdio(() => createServer(offer), { transport, onerror });
+  const messages = Readable.from(limitedMessages(process.stdin, refuse));
+  messages.on('data', (line: Buffer) => {
+    // The library reports other JSON, but skips this silently.
+    if (!isJson(line)) onerror();
+  });
   // At the end of its input, the library would drop the calls that a script has piped in.
-  Readable.from(limitedMessages(process.stdin, refuse)).pipe(input, { end: false });
+  messages.pipe(input, { end: false });
   process.stdout.once('close', () => {
     // A file has no `unref`, and ends by itself.
     if ('unref' in process.stdin) process.stdin.unref();
     void connection.close();
   });
   await once(process, 'beforeExit');
+}
+
+function isJson(line: Buffer): boolean {
+  try {
+    JSON.parse(String(line));
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /* eslint-disable @typescript-eslint/no-deprecated -- McpServer would check the arguments, in words of its own */

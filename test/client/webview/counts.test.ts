@@ -24,10 +24,9 @@ describe('event times on the canvas', () => {
       const perPixel = (view.to - view.from) / width;
       const counts = new Float64Array(width);
       const max = countPerPixel(times, view, counts);
-      const naive = counts.map(
-        (_, pixel) =>
-          times.filter((at) => at >= from + pixel * perPixel && at < from + (pixel + 1) * perPixel).length,
-      );
+      const pixelOf = (at: number): number =>
+        at === view.to ? width - 1 : Math.floor((at - from) / perPixel);
+      const naive = counts.map((_, pixel) => times.filter((at) => pixelOf(at) === pixel).length);
       assert.deepEqual(counts, naive);
       assert.equal(max, Math.max(...naive));
     }

@@ -259,6 +259,19 @@ describe('the compact view of a tcpmon export', () => {
     );
   });
 
+  it("leaves room for a packet's flags in a narrow editor", async () => {
+    const packet = (from: string, to: string): string =>
+      `2026-12-25T09:48:55.089627Z ${from} > ${to}  [P.]  length 20   win 64    retransmission PING`;
+    const packets = [
+      packet('10.30.0.15:2888', '10.30.0.14:35690'),
+      packet('127.0.0.1:2888', '127.0.0.1:35690'),
+    ];
+    assert.deepEqual(await drawn(packets, { offsetMinutes: 480, isNarrow: true }), [
+      '17:48:55.089 …15>14 [P.] retransmission PING',
+      '17:48:55.089 …:2888>:35690 [P.] retransmission PING',
+    ]);
+  });
+
   it('leaves room for the value in a narrow editor', async () => {
     const ofHost = (host: string): string => `net,Hostname=${host} TcpRetransSegs=7 1698216120`;
     const narrow = { offsetMinutes: 480, isNarrow: true };

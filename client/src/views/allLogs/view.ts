@@ -7,7 +7,6 @@ import {
   type LogFilter,
   type MergedLog,
   type MergedParams,
-  type NewRows,
   requests,
 } from '#protocol';
 import type { ServerProcess } from '../../connection/languageClient.ts';

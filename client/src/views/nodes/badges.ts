@@ -1,13 +1,6 @@
 import * as vscode from 'vscode';
 import { fileOf } from '../../correlation/correlations.ts';
-import {
-  type LogOwner,
-  type OwnersAnswer,
-  requests,
-  SLICE_SCHEME,
-  sourceUriOf,
-  visibleText,
-} from '#protocol';
+import { type LogOwner, requests, SLICE_SCHEME, sourceUriOf, visibleText } from '#protocol';
 import type { ServerProcess } from '../../connection/languageClient.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { badgeOf } from './badgeText.ts';

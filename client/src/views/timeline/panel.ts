@@ -5,7 +5,6 @@ import {
   type ChartedMessage,
   type ChartsParams,
   type ChosenEnsemble,
-  type CursorAnswer,
   type CursorParams,
   type EnsembleChoice,
   requests,

@@ -115,7 +115,7 @@ export class WorkspaceThread implements Delegate {
   #startThread(): RunningThread {
     const worker = new Worker(this.#script, { execArgv: [] });
     const connection = createMessageConnection(new PortMessageReader(worker), new PortMessageWriter(worker));
-    worker.on('error', (error) => this.#client.console.error(`workspace thread: ${error.stack}`));
+    worker.on('error', (error: Error) => this.#client.console.error(`workspace thread: ${error.stack}`));
     worker.on('exit', () => {
       this.#running = undefined;
       connection.dispose();

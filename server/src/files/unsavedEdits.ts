@@ -1,8 +1,7 @@
 // The engine reads a log from disk. Unsaved edits move its lines in the editor.
-import type { TextDocument } from 'vscode-languageserver-textdocument';
-import type { LogFile } from '../files/logFile.ts';
 import { bytesAt } from '../reading/source/byteSource.ts';
 import { decodeLines } from '../reading/text/encodings.ts';
+import type { LogFile } from './logFile.ts';
 
 /** How many inserted lines are skipped to find a record again. */
 const MAX_INSERTED_LINES = 5_000;
@@ -13,9 +12,8 @@ const END_BYTES = 256;
  * Returns the editor's line for each line on disk. Undefined if none has moved, or if the editor has not yet
  * reloaded a log that grew. Rejects with an I/O error.
  */
-export async function findMovedLines(file: LogFile, document: TextDocument): Promise<number[] | undefined> {
-  const text = document.getText();
-  if (document.version === 1 || Buffer.byteLength(text) === file.size) return undefined;
+export async function findMovedLines(file: LogFile, text: string): Promise<number[] | undefined> {
+  if (Buffer.byteLength(text) === file.size) return undefined;
   const readFrom = (from: number): Promise<string> =>
     file.read(async (source) => decodeLines(await bytesAt(source, from, source.size - from)));
   const end = await readFrom(Math.max(0, file.size - END_BYTES));
