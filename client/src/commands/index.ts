@@ -38,7 +38,8 @@ import { openAroundThisTime, showInWholeLog, stepSlice } from './openAroundThisT
 import { closeLogBundle, openLogBundle } from './openLogBundle.ts';
 import { chooseSample, openSample } from './openSample.ts';
 import { openNotedLine } from './openNotedLine.ts';
-import { saveReport, saveReportAbout } from './saveReport.ts';
+import { reportSubjectOf, saveReport, saveReportAbout } from './saveReport.ts';
+import { shareLogs } from './shareLogs.ts';
 import { setClock } from './setClock.ts';
 import { openEvidence, showPage, toIncidentRow } from './showPage.ts';
 import { showInTimeline, showTimeline } from './showTimeline.ts';
@@ -123,6 +124,9 @@ export const commands: Readonly<Record<string, CommandHandler>> = {
     saveReport(services, branch, target),
   // VS Code passes the focused row to a button above a view, which would limit the report to that incident.
   [ids.SAVE_FULL_REPORT]: (services) => saveReportAbout(services, {}),
+  [ids.SHARE_LOGS]: (services, branch?: IncidentBranch, target?: vscode.Uri) =>
+    shareLogs(services, reportSubjectOf(branch) ?? {}, target),
+  [ids.SHARE_ALL_LOGS]: (services) => shareLogs(services, {}),
   [ids.CHOOSE_SAMPLE]: chooseSample,
   [ids.OPEN_SAMPLE]: (services) => openSample(services, SAMPLES.incident),
 };

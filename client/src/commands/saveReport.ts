@@ -56,13 +56,16 @@ const baseName = ({ path }: vscode.Uri): string => path.slice(path.lastIndexOf('
 async function askForTarget(from: number | undefined): Promise<vscode.Uri | undefined> {
   const name =
     from === undefined ? 'incidents.html' : `incident-${new Date(from).toISOString().slice(0, 10)}.html`;
-  const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? folderOfOpenFile();
+  const folder = defaultFolder();
   return vscode.window.showSaveDialog({
     title: t('Save Report'),
     filters: { [t('Web page')]: ['html'], Markdown: ['md'] },
     ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, name) } : {}),
   });
 }
+
+export const defaultFolder = (): vscode.Uri | undefined =>
+  vscode.workspace.workspaceFolders?.[0]?.uri ?? folderOfOpenFile();
 
 /** Without a workspace, the logs are in tabs, and the report goes next to them. */
 function folderOfOpenFile(): vscode.Uri | undefined {

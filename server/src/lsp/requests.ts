@@ -68,6 +68,7 @@ import {
   readRecordText,
   writeNote,
 } from './mergeRequests.ts';
+import { shareLogs } from './shareLogs.ts';
 import { shareReporter } from './shareRead.ts';
 import { readCharts, readTimeline } from './timelineRequests.ts';
 import { findDefaultZone, listDays, withNotesText } from './timeRequests.ts';
@@ -186,6 +187,7 @@ const customRoutes: Routes<typeof customRequests> = {
     }),
   ),
   report: renewing(reportText),
+  share: renewing(shareLogs),
   merged: charged(mergeLogs),
   newRows: request(listNewRows, null),
   line: request(describeLine),

@@ -43,6 +43,7 @@ import type { NoteEntryParams, NotesAddition, NotesAnswer, NotesFormat, NotesPar
 import type { EditorPage, PageParams } from './page.ts';
 import type { RecordsAnswer, RecordsParams } from './records.ts';
 import type { ReportParams } from './report.ts';
+import type { ShareParams, ShareSummary } from './share.ts';
 import type { SessionAnswer, SessionParams, SessionsAnswer, SessionsParams } from './session.ts';
 import type {
   FindAnswer,
@@ -114,6 +115,8 @@ export const requests = {
   evidence: request<EvidenceParams, string>('logLens/evidence'),
   /** The incident report, as text to share. */
   report: request<ReportParams, string>('logLens/report'),
+  /** Writes an anonymised zip of the logs. */
+  share: request<ShareParams, ShareSummary>('logLens/share'),
   /** The records of all logs that a filter keeps. */
   merged: request<MergedParams, MergedLog>('logLens/merged'),
   /** The rows that the logs of the last `merged` have gained since. */

@@ -30,6 +30,8 @@ export interface Arguments {
   readonly all: boolean;
   /** The `--exit-code` option: whether the exit code says what was found. */
   readonly exitsWithResult?: true;
+  /** The `--keep-names` option: whether `share` leaves names and addresses as they are. */
+  readonly keepsNames?: true;
   /** The `--window` option: how far a correlation looks to each side, in ms. */
   readonly windowMs?: number;
   readonly format: 'text' | 'markdown' | 'json' | 'prompt';
@@ -61,6 +63,7 @@ export function parseArguments(argv: readonly string[]): Arguments {
     ...(values.path === undefined ? {} : { znode: values.path }),
     ...(values.list ? { list: true } : {}),
     ...(values['exit-code'] ? { exitsWithResult: true } : {}),
+    ...(values['keep-names'] ? { keepsNames: true } : {}),
     schema: values.schema ?? false,
     all: values.all ?? false,
     ...(values.window === undefined ? {} : { windowMs: parseWindow(values.window) }),
@@ -107,6 +110,7 @@ function parseOptions(argv: readonly string[]): {
     schema?: boolean;
     all?: boolean;
     'exit-code'?: boolean;
+    'keep-names'?: boolean;
     'no-clock-correction'?: boolean;
     'no-masking'?: boolean;
     'no-cache'?: boolean;
@@ -144,6 +148,7 @@ function parseOptions(argv: readonly string[]): {
         schema: { type: 'boolean' },
         all: { type: 'boolean' },
         'exit-code': { type: 'boolean' },
+        'keep-names': { type: 'boolean' },
         'no-clock-correction': { type: 'boolean' },
         'no-masking': { type: 'boolean' },
         'no-cache': { type: 'boolean' },

@@ -10,6 +10,7 @@ export const COMMANDS = {
     'list the new messages, changed rates and outlying numbers before and during the trouble',
   ],
   report: ['PATH… --output FILE', 'write an incident report to share; - reads standard input'],
+  share: ['PATH… --output FILE.zip', 'write an anonymised copy of the logs that gives the same findings'],
   correlate: [
     'PATH… --at TIME|FILE:LINE',
     'show the cause and key lines from all logs around a time or a line',
@@ -38,12 +39,14 @@ export type Command = keyof typeof COMMANDS;
 const ALL_COMMANDS = (Object.keys(COMMANDS) as Command[]).filter(
   (command) => command !== 'lsp' && command !== 'collect',
 );
-const TEXT_COMMANDS = ALL_COMMANDS.filter((command) => !['report', 'records', 'mcp'].includes(command));
+const TEXT_COMMANDS = ALL_COMMANDS.filter(
+  (command) => !['report', 'share', 'records', 'mcp'].includes(command),
+);
 const CLOCK_CORRECTING_COMMANDS = ALL_COMMANDS.filter(
   (command) => !['records', 'detect', 'znodes'].includes(command),
 );
 const AT_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'correlate'];
-const TIME_RANGE_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'report', 'merge'];
+const TIME_RANGE_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'report', 'share', 'merge'];
 
 /** Each option with its commands and its description. `docs/reference/options.md` repeats them. */
 export const OPTIONS: readonly (readonly [
@@ -95,6 +98,9 @@ export const OPTIONS: readonly (readonly [
     'report on one incident or problem, by its number in the output of log-lens incidents',
   ],
   ['--output FILE', ['report'], 'the file to write; must end in .html, .md or .json'],
+  ['--incident N', ['share'], 'share the evidence for one incident or problem, by its number'],
+  ['--output FILE.zip', ['share'], 'the file to write; it must not exist'],
+  ['--keep-names', ['share'], 'keep names and addresses, as for a colleague; secrets are still masked'],
   [
     '--from TIME',
     TIME_RANGE_COMMANDS,
@@ -187,6 +193,7 @@ const MAIN_COMMANDS: readonly Command[] = [
   'unusual',
   'merge',
   'report',
+  'share',
   'collect',
 ];
 

@@ -6,6 +6,7 @@ import { formatMoment } from '../log/zone.ts';
 import { misreadPartText, parseEnteredSpan, parseEnteredTime } from '../protocol/enteredTime.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../protocol/units.ts';
 import { dayText } from '../protocol/zoneTexts.ts';
+import type { ReportSubject } from '../protocol/report.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
 import { warn } from './display.ts';
@@ -86,4 +87,17 @@ export async function outputZone(args: TimeArguments, snapshot: Snapshot): Promi
     .map((text = '') => parseEnteredTime(text))
     .find((end) => (end?.zone ?? 'UTC') !== 'UTC');
   return generalZone(args.settings) ?? (await (time ? zoneOf(time, defaults) : defaults.zone())).name;
+}
+
+/** Returns what a report or a zip is about: one incident, or a time range, which may be open. */
+export async function parseSubject(
+  command: string,
+  args: Arguments,
+  snapshot: Snapshot,
+): Promise<ReportSubject> {
+  const { incident, from, to } = args;
+  if (incident === undefined) return parseTimeRange(args, snapshot);
+  if (from !== undefined || to !== undefined)
+    throw new UsageError(`${command}: --incident cannot be combined with --from or --to`);
+  return { incident };
 }

@@ -8,6 +8,7 @@ import { incompleteTexts } from '../protocol/omissions.ts';
 import { bytesOfBlocks } from '../reading/records/block.ts';
 import { wasDeleted, wasTruncated } from '../reading/source/openFiles.ts';
 import { MAX_LINE_BYTES } from '../reading/text/lines.ts';
+import { sharedNote } from '../zookeeper/shareManifest.ts';
 import { gapNotes } from './collections.ts';
 import { shortList } from './skippedFiles.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -52,7 +53,8 @@ function notReadNotes({ unreadable, nonLogFiles, nameOf }: ReadFiles): string[] 
  * once the logs have been read.
  */
 function partlyReadNotes({ logs, otherLogs, nonLogFiles, leftOut, isCut, nameOf }: ReadFiles): string[] {
-  const notes = new Set(gapNotes(nonLogFiles, logs));
+  const sharedNotes = nonLogFiles.flatMap(({ shared }) => (shared ? sharedNote(shared) : []));
+  const notes = new Set([...sharedNotes, ...gapNotes(nonLogFiles, logs)]);
   if (isCut) notes.add(t('A folder has too many files. Open its subfolders separately.'));
   const archives = leftOut.filter((file) => 'incomplete' in file).map(({ uri }) => nameOf(uri));
   if (archives.length > 0) notes.add(t('Not read in full: {0}.', shortList(archives)));

@@ -41,7 +41,8 @@ function introductionAt(
   const hasMarker = u32(bytes, start) === 0xffffffff && u32(bytes, start + 4) >>> 16 === 0xffff;
   const at = hasMarker ? start + 8 : start;
   if (at + 8 > end || (!hasMarker && length !== 8) || u32(bytes, at) !== 0) return undefined;
-  return { name: 'HELLO', zxidAt: -1, sessionAt: -1, details: `server ${u32(bytes, at + 4)}` };
+  const details = `server ${u32(bytes, at + 4)}`;
+  return { name: 'HELLO', zxidAt: -1, sessionAt: -1, headerStart: start, headerEnd: at + 8, details };
 }
 
 function voteAt(bytes: Uint8Array, start: number, end: number, length: number): PacketMessage | undefined {
@@ -54,5 +55,12 @@ function voteAt(bytes: Uint8Array, start: number, end: number, length: number): 
   // The upper halves of the leader id and the round must be 0, because both are small numbers.
   if (u32(bytes, at + 4) !== 0 || u32(bytes, at + 20) !== 0) return undefined;
   const details = `${state} for ${u32(bytes, at + 8)} round ${u32(bytes, at + 24)}`;
-  return { name: 'VOTE', zxidAt: at + 12, sessionAt: -1, details };
+  return {
+    name: 'VOTE',
+    zxidAt: at + 12,
+    sessionAt: -1,
+    headerStart: start,
+    headerEnd: at + VOTE_BYTES,
+    details,
+  };
 }

@@ -6,6 +6,9 @@ export interface PacketMessage {
   readonly zxidAt: number;
   /** The offset of its first 8-byte session id. -1 if it has none, or it was not captured. */
   readonly sessionAt: number;
+  /** The bytes that it was read from: `[headerStart, headerEnd)`. They have only numbers, and no znode's data. */
+  readonly headerStart: number;
+  readonly headerEnd: number;
   /** A short text with further details. */
   readonly details?: string;
 }

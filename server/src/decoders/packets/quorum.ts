@@ -149,11 +149,15 @@ function messageAt(bytes: Uint8Array, at: number, end: number): PacketMessage {
   const dataAt = at + HEADER_BYTES;
   const hasDataBytes = (count: number): boolean => dataAt + count <= end && u32(bytes, at + 12) !== 0;
   const startsWithServerId = type === 11 || type === 16;
+  const hasSessionId = startsWithSessionId(type, u32(bytes, at + 12) | 0) && hasDataBytes(8);
+  const hasServerId = startsWithServerId && hasDataBytes(8);
   return {
     name: PACKET_NAMES[type] ?? '',
     zxidAt: hasZxid ? at + 4 : -1,
-    sessionAt: startsWithSessionId(type, u32(bytes, at + 12) | 0) && hasDataBytes(8) ? dataAt : -1,
-    ...(startsWithServerId && hasDataBytes(8) && { details: `server ${u32(bytes, dataAt + 4)}` }),
+    sessionAt: hasSessionId ? dataAt : -1,
+    headerStart: at,
+    headerEnd: hasSessionId || hasServerId ? dataAt + 8 : dataAt,
+    ...(hasServerId && { details: `server ${u32(bytes, dataAt + 4)}` }),
   };
 }
 

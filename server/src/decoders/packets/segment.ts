@@ -13,8 +13,8 @@ export function endingFlagOf(flags: number): 'RST' | 'FIN' | undefined {
 }
 
 /** The link type that `tcpdump -i any` writes since version 4.99. */
-const LINUX_SLL2 = 276;
-const TCP = 6;
+export const LINUX_SLL2 = 276;
+export const TCP = 6;
 const FRAGMENT = 44;
 /** The maximum depth of nested tunnels. */
 const MAX_TUNNELS = 3;

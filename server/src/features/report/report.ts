@@ -101,7 +101,7 @@ async function listIncidents(snapshot: Snapshot, control: TaskControl): Promise<
   return incidentsIn(snapshot, {}, control);
 }
 
-const requestedSpanOf = ({ from, to, began }: ReportSubject): Span => ({
+export const requestedSpanOf = ({ from, to, began }: ReportSubject): Span => ({
   from: from ?? began ?? -Infinity,
   to: to ?? began ?? Infinity,
 });
@@ -228,7 +228,7 @@ type Requested = ReportedIncident | Problem;
 const isProblem = (finding: Requested): finding is Problem => finding.findingType === 'problem';
 
 /** Returns the requested incident or problem, or undefined if a time range was requested. */
-function requestedFinding(
+export function requestedFinding(
   { incident, began, problem }: ReportSubject,
   all: readonly ReportedIncident[],
   problems: readonly Problem[],

@@ -32,7 +32,7 @@ import type { BinaryFile, WithSource } from '../binary/binaryKind.ts';
 import { kindsOf } from '../binary/binaryKinds.ts';
 import { binaryLog } from '../binary/binaryLog.ts';
 import { isNote } from '../discover.ts';
-import { MAX_NOTES_BYTES, readAsNotes } from '../excerpts/notesLog.ts';
+import { MAX_NOTES_BYTES, mayBeNotesFile, readFileAsNotes } from '../excerpts/notesLog.ts';
 import { isLog, type LogFile, type Unusable } from '../logFile.ts';
 import { recogniseLog } from '../recogniseLog.ts';
 import type { LogReader } from '../logReader.ts';
@@ -67,9 +67,14 @@ export async function openArchivedLog(
   }
   let content = await textContent(entry, store);
   let bytes = await content.head(HEAD_BYTES);
-  const markdown = namingPath !== undefined && isNote(path) && (await content.head(MAX_NOTES_BYTES + 1));
-  if (markdown && markdown.length <= MAX_NOTES_BYTES) {
-    const notes = await readAsNotes(uri, entry.key, withPlainSpaces(decodeText(markdown)), 'markdown');
+  const origin = isNote(path) ? 'markdown' : 'file';
+  const mayBeNotes =
+    origin === 'markdown' ||
+    (mayBeCopiedText(content.size) && mayBeNotesFile(basename(path), Buffer.from(bytes)));
+  const whole = namingPath !== undefined && mayBeNotes && (await content.head(MAX_NOTES_BYTES + 1));
+  if (whole && whole.length <= MAX_NOTES_BYTES) {
+    const text = withPlainSpaces(decodeText(whole));
+    const notes = await readFileAsNotes({ uri, fingerprint: entry.key, path }, text, origin);
     if (typeof notes !== 'string') return notes;
   }
   if (mayBeCopiedText(content.size) && hasNoBreakSpaces(bytes)) {

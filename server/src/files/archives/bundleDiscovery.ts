@@ -4,6 +4,7 @@ import type { UnreadFile } from '../../protocol/unread.ts';
 import { basename, dirname, join } from 'node:path';
 import { COLLECTION_MARKER } from '../../protocol/collect.ts';
 import { BUNDLE_EXTENSION, bundleUri, type BundleLocation } from '../../protocol/documentUris.ts';
+import { namesPathOf } from '../../protocol/share.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { statOf } from '../../reading/source/quickFileCalls.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -56,7 +57,8 @@ export async function findLogsInArchives(
   { signal, onProgress, depth = 'whole' }: SearchControl = {},
 ): Promise<LogsInArchives> {
   const requested = new Set([...named, ...(await collectedAmong(others))]);
-  const unrequested = others.filter((uri) => !requested.has(uri));
+  const ownShares = await ownSharesAmong(others);
+  const unrequested = others.filter((uri) => !requested.has(uri) && !ownShares.has(uri));
   const candidates = likeliest(unrequested, MAX_AUTO_FILES);
   const costs = await mapConcurrently(candidates, CONCURRENT_ESTIMATES, (uri) =>
     BUNDLE_EXTENSION.test(uri) ? bundles.unpackCost(uri) : Promise.resolve(0),
@@ -118,6 +120,18 @@ async function collectedAmong(archives: readonly string[]): Promise<string[]> {
     ),
   );
   return collected.flat();
+}
+
+/** Selects the zips that were shared from here. Only the sender has their list of names, and the original logs. */
+async function ownSharesAmong(archives: readonly string[]): Promise<Set<string>> {
+  const zips = archives.filter((uri) => /\.zip$/i.test(uri));
+  const own = await mapConcurrently(zips, CONCURRENT_ESTIMATES, (uri) =>
+    statOf(namesPathOf(pathOfUri(uri))).then(
+      () => uri,
+      () => [],
+    ),
+  );
+  return new Set(own.flat());
 }
 
 /** Describes each archive that was skipped, in whole or in part. */

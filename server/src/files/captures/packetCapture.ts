@@ -4,6 +4,7 @@ import { type Span, stamp } from '../../log/instant.ts';
 import { blocksWithEndpoint } from '../../decoders/packets/blocksWithEndpoint.ts';
 import { blocksWithId } from '../../decoders/packets/blocksWithId.ts';
 import { hasTcp } from '../../decoders/packets/eachSegment.ts';
+import { headersOnly } from '../../decoders/packets/headersOnly.ts';
 import { layoutOf } from '../../decoders/packets/layout.ts';
 import {
   indexPackets,
@@ -123,6 +124,10 @@ async function decodedFile(
       return found;
     },
     packets,
+    headersOnly: async (query) => {
+      const { index } = await indexed(query);
+      return read((source) => headersOnly(source, index, query));
+    },
     notes: async (control) => (await indexed(control)).index.notes,
   };
 }

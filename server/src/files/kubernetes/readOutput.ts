@@ -6,6 +6,7 @@ import { plainText, withoutMargin } from '../../log/copiedText.ts';
 import { bytesAt, yieldingSource } from '../../reading/source/byteSource.ts';
 import { eachLine, MAX_LINE_BYTES } from '../../reading/text/lines.ts';
 import { MAX_ITEM_LENGTH, ObjectListReader, objectSyntaxOf } from '../../zookeeper/kubernetes/objectLists.ts';
+import { addObject, type LineOf } from '../../zookeeper/kubernetes/objects.ts';
 import type { KubernetesOutput } from '../../zookeeper/kubernetes/output.ts';
 import { TableReader } from '../../zookeeper/kubernetes/tables.ts';
 import type { Attachment } from '../attachment.ts';
@@ -33,13 +34,23 @@ async function yamlParser(): Promise<(text: string) => unknown> {
 }
 
 /** Reads the events and pods in any output of kubectl. Rejects with an I/O error. */
-export const readKubernetesOutput = cachedAsync(({ read, margin }: Attachment) =>
+export const readKubernetesOutput = cachedAsync((file: Attachment) => readOutput(file));
+
+/** Like {@link readKubernetesOutput}. `visit` gets each object in JSON or YAML, with all its fields. */
+export const readOutput = (
+  { read, margin }: Attachment,
+  visit?: (object: unknown) => void,
+): Promise<ReadOutput> =>
   read(async (source): Promise<ReadOutput> => {
     const output: KubernetesOutput = { events: [], pods: [] };
     if (source.size > MAX_OUTPUT_BYTES) return { ...output, problem: tooLargeText() };
     const syntax = objectSyntaxOf((await bytesAt(source, 0, HEAD_BYTES)).toString());
+    const add = (object: unknown, lineOf: LineOf): void => {
+      addObject(object, lineOf, output);
+      visit?.(object);
+    };
     const objects =
-      syntax && new ObjectListReader(output, syntax.language === 'yaml' ? await yamlParser() : undefined);
+      syntax && new ObjectListReader(add, syntax.language === 'yaml' ? await yamlParser() : undefined);
     const reader = objects ?? new TableReader(output);
     const isFull = (): boolean => output.events.length + output.pods.length >= MAX_OBJECTS;
     let line = 0;
@@ -65,5 +76,4 @@ export const readKubernetesOutput = cachedAsync(({ read, margin }: Attachment) =
         t('the object at line {0} is larger than {1}', oversizedLine + 1, mebibytes(MAX_ITEM_LENGTH)),
     ].find((text) => typeof text === 'string');
     return { ...output, ...(problem && { problem }) };
-  }),
-);
+  });

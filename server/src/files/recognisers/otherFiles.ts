@@ -7,7 +7,9 @@ import {
   MAGIC_BYTES,
   unsupportedFormatAdvice,
 } from '../../decoders/unpack/archiveFormat.ts';
+import { bytesAt } from '../../reading/source/byteSource.ts';
 import { MANIFEST_NAME, parseManifest } from '../../zookeeper/collection.ts';
+import { parseShareManifest, SHARE_MANIFEST_NAME } from '../../zookeeper/shareManifest.ts';
 import { isNote } from '../discover.ts';
 import {
   countFences,
@@ -45,6 +47,18 @@ export const collectionManifest: Recogniser = (file) => {
     looksLikeLog: false,
     manifest: { ...manifest, folder: dirname(namingPath) },
   };
+};
+
+/** More than the manifest of the most files that a folder may have. */
+const MAX_SHARE_MANIFEST_BYTES = 32 << 20;
+
+export const shareManifest: Recogniser = async (file) => {
+  if (file.name !== SHARE_MANIFEST_NAME) return undefined;
+  const bytes = await file.access.read((source) => bytesAt(source, 0, MAX_SHARE_MANIFEST_BYTES));
+  const shared = parseShareManifest(bytes.toString());
+  return (
+    shared && { ...knownFile(file, { reason: t('description of shared logs') }), looksLikeLog: false, shared }
+  );
 };
 
 export const oversizedNotes: Recogniser = async (file) => {

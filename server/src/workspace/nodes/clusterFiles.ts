@@ -86,7 +86,11 @@ const nameOf = (uri: string): string => {
   return basename(inside ?? decodeURIComponent(uri));
 };
 
-async function textOf(uri: string, bundles: Bundles): Promise<{ path: string; text: string } | undefined> {
+/** Reads a small file. Undefined if it is too large for a configuration. Rejects with an I/O error. */
+export async function textOf(
+  uri: string,
+  bundles: Bundles,
+): Promise<{ path: string; text: string } | undefined> {
   const bundle = parseBundleUri(uri);
   if (bundle) {
     const volume = await bundles.contentOf(bundle);

@@ -20,15 +20,20 @@ const asPositive = (value: unknown): number | undefined =>
 /** Docker writes the year 1 for what has not happened. */
 const asTime = (value: unknown): number | undefined => asPositive(Date.parse(asText(value) ?? ''));
 
+/** Parses the JSON in such a file. Undefined if it has none. Throws a `SyntaxError` if that is cut off. */
+export function descriptionsIn(lines: readonly string[]): (Description | null)[] | undefined {
+  const start = findJsonStart(lines);
+  if (start < 0) return undefined;
+  // The next prompt may follow.
+  const end = lines.findLastIndex((row) => /[\]}]$/.test(row.trimEnd()));
+  return [JSON.parse(lines.slice(start, end + 1).join('\n')) as Description | null].flat();
+}
+
 /** Reads the states in such a file. Throws a `SyntaxError` if its JSON is cut off. */
 export function statesIn(text: string): ContainerStatement[] {
   const lines = text.split('\n');
-  const start = findJsonStart(lines);
-  if (start < 0) return lines.flatMap((row, line) => statementOn(row, line) ?? []);
-  // The next prompt may follow.
-  const end = lines.findLastIndex((row) => /[\]}]$/.test(row.trimEnd()));
-  const json = lines.slice(start, end + 1).join('\n');
-  const all = [JSON.parse(json) as Description | null].flat();
+  const all = descriptionsIn(lines);
+  if (!all) return lines.flatMap((row, line) => statementOn(row, line) ?? []);
   const stateLines = lines.flatMap((row, line) => (row.includes('"OOMKilled":') ? line : []));
   return all
     .filter((description) => description?.State?.OOMKilled !== undefined)

@@ -1,6 +1,6 @@
 // Cuts JSON and YAML into the items of their lists by indentation, so that only one item is in memory at a time.
-import { addObject } from './objects.ts';
-import type { KubernetesOutput, OutputReader } from './output.ts';
+import type { LineOf } from './objects.ts';
+import type { OutputReader } from './output.ts';
 
 /** The lines between which `cluster-info dump` prints a log. The second follows a last line that has no end. */
 export const LOG_START =
@@ -55,7 +55,7 @@ const isSurrounding = (line: string): boolean => SURROUNDING_LINE.test(line.trim
 
 /** Reads any number of documents, and skips the logs and the surrounding text between them. */
 export class ObjectListReader implements OutputReader {
-  readonly #output: KubernetesOutput;
+  readonly #visit: (object: unknown, lineOf: LineOf) => void;
   readonly #parseYaml: ((text: string) => unknown) | undefined;
   #lines: string[] = [];
   #firstLine = 0;
@@ -68,8 +68,8 @@ export class ObjectListReader implements OutputReader {
   oversizedLine: number | undefined;
 
   /** Without `parseYaml`, it reads JSON. */
-  constructor(output: KubernetesOutput, parseYaml?: (text: string) => unknown) {
-    this.#output = output;
+  constructor(visit: (object: unknown, lineOf: LineOf) => void, parseYaml?: (text: string) => unknown) {
+    this.#visit = visit;
     this.#parseYaml = parseYaml;
   }
 
@@ -150,7 +150,7 @@ export class ObjectListReader implements OutputReader {
       return first + Math.max(0, index);
     };
     try {
-      addObject(this.#parseYaml?.(text) ?? JSON.parse(text.replace(/,$/, '')), lineOf, this.#output);
+      this.#visit(this.#parseYaml?.(text) ?? JSON.parse(text.replace(/,$/, '')), lineOf);
     } catch {
       // The parser's message quotes the text, which may have secrets.
       this.#damagedLine ??= first;
