@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { findPackageJSON } from 'node:module';
 
-/** Returns the version in `package.json`, which is in the parent folder of the bundles. */
+/** Returns the version in `package.json`, which is above the folder of the bundles. */
 export function packageVersion(): string {
-  const text = readFileSync(join(__dirname, '..', 'package.json'), 'utf8');
+  const text = readFileSync(findPackageJSON('..', import.meta.url) ?? '', 'utf8');
   return (JSON.parse(text) as { readonly version: string }).version;
 }

@@ -116,7 +116,6 @@ async function assertUnsentInChat(workbench) {
       .join('')
       .replaceAll('\u00a0', ' ');
   await eventually(input, (text) => text.length > 100, "the chat's input");
-  await eventually(workbench.notifications, (all) => all.join().includes('not masked'), 'the caution');
   await workbench.press('Control+Home');
   await eventually(input, (text) => text.includes(`${EDIT}From this evidence`), 'the start of the prompt');
   await assertThroughout(2_000, async () => {

@@ -97,6 +97,8 @@ export const SLOW_TESTS = [
   'recordings/repeatedLines.test.ts',
   'recordings/rotatedCaptures.test.ts',
   'recordings/sentences.test.ts',
+  'share/share.test.ts',
+  'recordings/sharedZips.test.ts',
   'recordings/statesAlone.test.ts',
   'recordings/storedTemplates.test.ts',
   'recordings/traffic.test.ts',

@@ -11,7 +11,7 @@ export async function shareLogs(
 ): Promise<ShareSummary> {
   const snapshot = await editor.workspace.snapshot(undefined, signal);
   // Imported only here, so that the server starts without the libraries that it needs.
-  const { share } = await import('../features/share/share.ts');
+  const { share } = await import('../share/share.ts');
   const request = {
     about,
     zipPath: pathOfUri(zipUri),

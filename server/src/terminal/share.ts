@@ -1,6 +1,6 @@
 import { lstat } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { share as shareLogs } from '../features/share/share.ts';
+import { share as shareLogs } from '../share/share.ts';
 import { isNote } from '../files/discover.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 import { packageVersion } from '../version.ts';

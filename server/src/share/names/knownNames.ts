@@ -1,10 +1,10 @@
 // The names that the analysis has identified. A log may show them in any place.
 import { basename } from 'node:path';
-import { readKubernetesOutput } from '../../../files/kubernetes/readOutput.ts';
-import { collectionsAmong } from '../../../workspace/collections.ts';
-import { originsIn } from '../../../workspace/origin.ts';
-import type { Snapshot } from '../../../workspace/snapshot.ts';
-import { workloadOf } from '../../../zookeeper/kubernetes/podNames.ts';
+import { readKubernetesOutput } from '../../files/kubernetes/readOutput.ts';
+import { collectionsAmong } from '../../workspace/collections.ts';
+import { originsIn } from '../../workspace/origin.ts';
+import type { Snapshot } from '../../workspace/snapshot.ts';
+import { workloadOf } from '../../zookeeper/kubernetes/podNames.ts';
 import type { StandIns } from './standIns.ts';
 
 /** Rejects with an I/O error. */

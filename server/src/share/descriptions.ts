@@ -1,11 +1,11 @@
 // Keeps the fields of pods, events and containers that their readers use. A variable or a command is never one.
-import type { Attachment } from '../../files/attachment.ts';
-import { MAX_OUTPUT_BYTES, readOutput } from '../../files/kubernetes/readOutput.ts';
-import { bytesAt } from '../../reading/source/byteSource.ts';
-import { decodeText } from '../../reading/text/decodeText.ts';
-import type { Masker } from '../../workspace/masker.ts';
-import { descriptionsIn } from '../../zookeeper/docker/descriptions.ts';
-import { asMessage, RESTARTED_AT } from '../../zookeeper/kubernetes/output.ts';
+import type { Attachment } from '../files/attachment.ts';
+import { MAX_OUTPUT_BYTES, readOutput } from '../files/kubernetes/readOutput.ts';
+import { bytesAt } from '../reading/source/byteSource.ts';
+import { decodeText } from '../reading/text/decodeText.ts';
+import type { Masker } from '../workspace/masker.ts';
+import { descriptionsIn } from '../zookeeper/docker/descriptions.ts';
+import { asMessage, RESTARTED_AT } from '../zookeeper/kubernetes/output.ts';
 
 /** The fields to keep. `true` keeps a text, a number or a boolean. A list has the fields of its items. */
 interface Fields {

@@ -1,4 +1,4 @@
-import type { Cuts } from '../../zookeeper/shareManifest.ts';
+import type { Cuts } from '../zookeeper/shareManifest.ts';
 
 /** Stands for text that is left out. */
 export const LEFT_OUT = '(left out)';

@@ -1,6 +1,6 @@
 // Notes and pastes are analysed only if there is no server log. Their log lines then go in, and their prose stays out.
 import { isKnownInOtherLog, isKnownOutput } from './knownLines.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { LEFT_OUT } from './sharedFile.ts';
 
 const FENCE = /^\s*(?:```|~~~)/;

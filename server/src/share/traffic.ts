@@ -1,14 +1,14 @@
 // Cuts captures and tcpmon data to the time around the findings. Each period gets a file, so that no gap is in one.
 import { basename, dirname, join } from 'node:path';
-import { captureHost } from '../../files/captures/captureHost.ts';
-import { recordingOf, withDataFilesAround } from '../../files/captures/dataFilesAround.ts';
-import { instant, type Span } from '../../log/instant.ts';
-import { portOf, portPattern, quorumPorts } from '../../log/ports.ts';
-import { bytesOfBlocks } from '../../reading/records/block.ts';
-import { bytesAt } from '../../reading/source/byteSource.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import type { Roster } from '../../workspace/nodes/roster.ts';
+import { captureHost } from '../files/captures/captureHost.ts';
+import { recordingOf, withDataFilesAround } from '../files/captures/dataFilesAround.ts';
+import { instant, type Span } from '../log/instant.ts';
+import { portOf, portPattern, quorumPorts } from '../log/ports.ts';
+import { bytesOfBlocks } from '../reading/records/block.ts';
+import { bytesAt } from '../reading/source/byteSource.ts';
+import type { TaskControl } from '../reading/yielder.ts';
+import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
+import type { Roster } from '../workspace/nodes/roster.ts';
 import { blocksIn } from './cut.ts';
 import { linesIn } from './selectLines.ts';
 import type { SharedCapture, SharedText } from './sharedFile.ts';
@@ -20,7 +20,7 @@ export function sharedCaptures(
 ): SharedCapture[] {
   const { path = '', decoded } = log;
   return periods.map(({ from, to }) => ({
-    path: `${path.replace(/\.(?:pcapng|pcap|cap)(\d*)$/, '.pcap$1')}`,
+    path: path.replace(/\.(?:pcapng|pcap|cap)(\d*)$/, '.pcap$1'),
     leftOut: {},
     pcap: async (addressFor) => {
       const span = { from: clock.toStamp(instant(from)), to: clock.toStamp(instant(to)) };

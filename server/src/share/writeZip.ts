@@ -5,8 +5,8 @@ import { rename, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
-import { namesPathOf } from '../../protocol/share.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
+import { namesPathOf } from '../protocol/share.ts';
+import type { TaskControl } from '../reading/yielder.ts';
 
 export interface ZipContent {
   readonly folder: string;

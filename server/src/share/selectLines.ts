@@ -1,13 +1,13 @@
 // Chooses the lines of a text log that go into a zip.
-import { blockAt, recordOnLine } from '../../files/blockCache.ts';
-import type { LogFile } from '../../files/logFile.ts';
-import { type Span, stamp } from '../../log/instant.ts';
-import { readSyslogLine } from '../../log/syslogHeader.ts';
-import { SECOND_MS } from '../../protocol/units.ts';
-import type { Block } from '../../reading/records/block.ts';
-import { decodeLines } from '../../reading/text/encodings.ts';
-import { type TaskControl, Yielder } from '../../reading/yielder.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { blockAt, recordOnLine } from '../files/blockCache.ts';
+import type { LogFile } from '../files/logFile.ts';
+import { type Span, stamp } from '../log/instant.ts';
+import { readSyslogLine } from '../log/syslogHeader.ts';
+import { SECOND_MS } from '../protocol/units.ts';
+import type { Block } from '../reading/records/block.ts';
+import { decodeLines } from '../reading/text/encodings.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
+import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { blocksIn } from './cut.ts';
 import { isKnownInGcLog, isKnownInOtherLog, isKnownOutput } from './knownLines.ts';
 import { memoByShape } from './names/shapes.ts';

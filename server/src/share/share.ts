@@ -3,29 +3,29 @@ import { mkdir, mkdtemp, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { t } from '#translate';
-import { CannotAnswer } from '../../correlation/pivot.ts';
-import { enclosingSpan } from '../../facts/omissions.ts';
-import { uriOfFile } from '../../files/fileUris.ts';
-import { readingProblem } from '../../files/logFile.ts';
-import { mostCommonZone } from '../../findings/clusterHistory.ts';
-import { incidents } from '../../findings/list/incidents.ts';
-import { utcClock } from '../../log/clock.ts';
-import type { IncidentsAnswer, LineLocation, ListedFinding } from '../../protocol/incidents.ts';
-import type { ReportSubject } from '../../protocol/report.ts';
-import type { ShareSummary } from '../../protocol/share.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import { maskerOf } from '../../workspace/masker.ts';
-import type { Snapshot } from '../../workspace/snapshot.ts';
+import { CannotAnswer } from '../correlation/pivot.ts';
+import { enclosingSpan } from '../facts/omissions.ts';
+import { uriOfFile } from '../files/fileUris.ts';
+import { readingProblem } from '../files/logFile.ts';
+import { mostCommonZone } from '../findings/clusterHistory.ts';
+import { incidents } from '../findings/list/incidents.ts';
+import { utcClock } from '../log/clock.ts';
+import type { IncidentsAnswer, LineLocation, ListedFinding } from '../protocol/incidents.ts';
+import type { ReportSubject } from '../protocol/report.ts';
+import type { ShareSummary } from '../protocol/share.ts';
+import type { TaskControl } from '../reading/yielder.ts';
+import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
+import { maskerOf } from '../workspace/masker.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
 import {
   type Cuts,
   SHARE_FORMAT,
   SHARE_MANIFEST_NAME,
   type ShareManifest,
-} from '../../zookeeper/shareManifest.ts';
-import { notedLines, type NotesAccess } from '../notes/notedLines.ts';
-import { requestedFinding, requestedSpanOf } from '../report/report.ts';
-import { findMainStoryRows } from '../unusual/storyRows.ts';
+} from '../zookeeper/shareManifest.ts';
+import { notedLines, type NotesAccess } from '../features/notes/notedLines.ts';
+import { requestedFinding, requestedSpanOf } from '../features/report/report.ts';
+import { findMainStoryRows } from '../features/unusual/storyRows.ts';
 import { chooseFiles, type Evidence, kindOf } from './chooseFiles.ts';
 import { differences, essenceOf } from './compare.ts';
 import { type Cut, cutsFor } from './cut.ts';
@@ -204,7 +204,7 @@ async function draftOf(
 
 async function finish(
   draft: Draft,
-  { wanted }: Original,
+  { wanted, snapshot }: Original,
   { about, zipPath, keepsNames }: ShareRequest,
   control: TaskControl,
 ): Promise<ShareSummary> {
@@ -219,6 +219,15 @@ async function finish(
   const names = keepsNames ? undefined : namesText({ zipPath, readable }, standIns);
   const { bytes, namesPath } = await writeZip(zipPath, { folder, paths }, names, control);
   const list = namesPath === undefined ? undefined : { path: namesPath, standIns };
-  const summary = summaryOf({ ...draft, zipPath, bytes, findings: wanted.length, names: list });
+  const { zones, offsets, servers } = snapshot.settings;
+  const hasCorrections = zones.length + offsets.length + servers.length > 0;
+  const summary = summaryOf({
+    ...draft,
+    zipPath,
+    bytes,
+    hasCorrections,
+    findings: wanted.length,
+    names: list,
+  });
   return { ...summary, ...(list && { namesUri: uriOfFile(list.path) }) };
 }

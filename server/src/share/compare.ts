@@ -1,9 +1,9 @@
 // Compares the findings that the recipient gets with those of the sender.
 import { t } from '#translate';
-import { instant } from '../../log/instant.ts';
-import { formatMoment } from '../../log/zone.ts';
-import type { ListedFinding } from '../../protocol/incidents.ts';
-import type { SharedFinding } from '../../zookeeper/shareManifest.ts';
+import { instant } from '../log/instant.ts';
+import { formatMoment } from '../log/zone.ts';
+import type { ListedFinding } from '../protocol/incidents.ts';
+import type { SharedFinding } from '../zookeeper/shareManifest.ts';
 
 /**
  * Returns what must be equal for both. `rename` gives the name that a server without a myid has in the zip. A name with

@@ -1,5 +1,5 @@
 // Sorts the words of a name by what replacing them would do to the logs.
-import { knownTexts } from '../../../formats/detect.ts';
+import { knownTexts } from '../../formats/detect.ts';
 
 /** These name a role, a product or a default, and no site. They stay everywhere. */
 const GENERIC = `

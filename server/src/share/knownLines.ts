@@ -1,11 +1,11 @@
 // Lists the lines that go into a zip without being cited. What is not listed here stays out.
-import { knownPart } from '../../files/knownLines.ts';
-import { plainText } from '../../log/copiedText.ts';
-import type { Dialect } from '../../log/format.ts';
-import { hostActivity } from '../../log/hostActivity.ts';
-import { syslogMessageOn } from '../../log/syslogHeader.ts';
-import { ATTACHMENT_FORMATS, type AttachmentKind, isStartOutput } from '../../zookeeper/attachments.ts';
-import { statementOn } from '../../zookeeper/docker/statements.ts';
+import { knownPart } from '../files/knownLines.ts';
+import { plainText } from '../log/copiedText.ts';
+import type { Dialect } from '../log/format.ts';
+import { hostActivity } from '../log/hostActivity.ts';
+import { syslogMessageOn } from '../log/syslogHeader.ts';
+import { ATTACHMENT_FORMATS, type AttachmentKind, isStartOutput } from '../zookeeper/attachments.ts';
+import { statementOn } from '../zookeeper/docker/statements.ts';
 
 const matchesAny = (patterns: readonly RegExp[], text: string): boolean =>
   patterns.some((pattern) => pattern.test(text));

@@ -1,6 +1,6 @@
 // The last check before a zip is written: no replaced name or address is anywhere in it.
 import { t } from '#translate';
-import { CannotAnswer } from '../../../correlation/pivot.ts';
+import { CannotAnswer } from '../../correlation/pivot.ts';
 import type { StandIns } from './standIns.ts';
 import { NO_NAME, wordsOf } from './words.ts';
 

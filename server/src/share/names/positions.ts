@@ -1,6 +1,6 @@
 // Finds names by their place in a line, or by their form.
 import { parse } from 'tldts';
-import { readSyslogLine } from '../../../log/syslogHeader.ts';
+import { readSyslogLine } from '../../log/syslogHeader.ts';
 import { classOf, stemOf, wordsOf } from './words.ts';
 
 export type NameKind = 'host' | 'domain' | 'user' | 'namespace' | 'subject' | 'znode';

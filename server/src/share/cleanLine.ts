@@ -1,10 +1,10 @@
 // Removes the secrets, colour codes and unknown fields from a line, without breaking its syntax.
-import { knownArgument } from '../../collect/knownSettings.ts';
-import { jsonStart, jsonValuesIn } from '../../formats/detect.ts';
-import { withoutTerminalCodes } from '../../log/copiedText.ts';
-import { fieldsIn } from '../../log/fieldNames.ts';
-import { MASK } from '../../log/secretNames.ts';
-import type { Masker } from '../../workspace/masker.ts';
+import { knownArgument } from '../collect/knownSettings.ts';
+import { jsonStart, jsonValuesIn } from '../formats/detect.ts';
+import { withoutTerminalCodes } from '../log/copiedText.ts';
+import { fieldsIn } from '../log/fieldNames.ts';
+import { MASK } from '../log/secretNames.ts';
+import type { Masker } from '../workspace/masker.ts';
 
 /** In a GC log and a crash report. */
 const JVM_ARGUMENTS = /(?<=CommandLine flags: |Command Line: |java_command: ).*/;

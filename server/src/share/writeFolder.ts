@@ -1,10 +1,10 @@
 // Writes the chosen files into a folder, with their secrets masked and their names replaced.
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { cachedByText } from '../../log/cached.ts';
-import { type TaskControl, Yielder } from '../../reading/yielder.ts';
-import type { Masker } from '../../workspace/masker.ts';
-import type { ShareManifest } from '../../zookeeper/shareManifest.ts';
+import { cachedByText } from '../log/cached.ts';
+import { type TaskControl, Yielder } from '../reading/yielder.ts';
+import type { Masker } from '../workspace/masker.ts';
+import type { ShareManifest } from '../zookeeper/shareManifest.ts';
 import { cleanLine } from './cleanLine.ts';
 import { memoByShape } from './names/shapes.ts';
 import type { StandIns } from './names/standIns.ts';

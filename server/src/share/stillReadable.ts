@@ -1,6 +1,6 @@
 // Collects the paths and commands that stay in a zip. No rule can tell whether they identify a site.
-import { readAction } from '../../log/hostActivity.ts';
-import { readSyslogLine, syslogMessage } from '../../log/syslogHeader.ts';
+import { readAction } from '../log/hostActivity.ts';
+import { readSyslogLine, syslogMessage } from '../log/syslogHeader.ts';
 import { ANY_PATH, isFilePath } from './names/positions.ts';
 import { classOf, stemOf, wordsOf } from './names/words.ts';
 

@@ -1,6 +1,6 @@
 // Gives each file its path in the zip. An archive becomes a folder, so that nothing is packed twice.
-import { BUNDLE_MARK, ownerOf, withoutArchiveExtension } from '../../files/archives/bundleName.ts';
-import { isGeneric } from '../../files/genericFolder.ts';
+import { BUNDLE_MARK, ownerOf, withoutArchiveExtension } from '../files/archives/bundleName.ts';
+import { isGeneric } from '../files/genericFolder.ts';
 
 /**
  * Returns the names along each path, below the folder that has them all. That folder stays only if it is named after

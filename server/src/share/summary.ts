@@ -1,10 +1,10 @@
 // Tells the sender what a zip has, and writes the private list of its names.
 import { basename } from 'node:path';
 import { t } from '#translate';
-import { formatDataSize } from '../../protocol/dataSize.ts';
-import type { ShareSummary } from '../../protocol/share.ts';
-import { padToWidth } from '../../protocol/textWidth.ts';
-import { type Cuts, cutsText } from '../../zookeeper/shareManifest.ts';
+import { formatDataSize } from '../protocol/dataSize.ts';
+import type { ShareSummary } from '../protocol/share.ts';
+import { padToWidth } from '../protocol/textWidth.ts';
+import { type Cuts, cutsText } from '../zookeeper/shareManifest.ts';
 import type { NameKind } from './names/positions.ts';
 import type { StandIns } from './names/standIns.ts';
 
@@ -13,6 +13,8 @@ export interface Outcome {
   readonly bytes: number;
   readonly findings: number;
   readonly differences: readonly string[];
+  /** Whether the sender has corrected a clock or a server. */
+  readonly hasCorrections: boolean;
   readonly leftOut: Cuts;
   readonly readable: readonly string[];
   /** Absent if the names were kept. */
@@ -66,7 +68,10 @@ export function summaryOf(outcome: Outcome): Omit<ShareSummary, 'namesUri'> {
       findingsText(outcome),
     ),
     details: [
-      ...differences.map((text) => `  ${text}`),
+      ...listed(differences, (count) => t('and {0} more', count)),
+      ...(differences.length > 0 && outcome.hasCorrections
+        ? [t('Your time zones, clock offsets and assignments are not in the zip.')]
+        : []),
       names
         ? t('Replaced: {0}. The list is in {1}: keep it to yourself.', replaced, namesFile)
         : t('Names and addresses were kept. Secrets are masked.'),

@@ -1,16 +1,16 @@
 // Decides which times go into a zip.
-import { findIncidents } from '../../incidents/incidents.ts';
-import type { Clock } from '../../log/clock.ts';
-import { type Span, stamp } from '../../log/instant.ts';
-import { BANNER_MS } from '../../log/tolerances.ts';
-import { startOf } from '../../protocol/findingVerdict.ts';
-import type { ListedFinding } from '../../protocol/incidents.ts';
-import { DAY_MS, HOUR_MS, MINUTE_MS } from '../../protocol/units.ts';
-import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
-import { bytesOfBlocks } from '../../reading/records/block.ts';
-import type { TaskControl } from '../../reading/yielder.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
-import type { Snapshot } from '../../workspace/snapshot.ts';
+import { findIncidents } from '../incidents/incidents.ts';
+import type { Clock } from '../log/clock.ts';
+import { type Span, stamp } from '../log/instant.ts';
+import { BANNER_MS } from '../log/tolerances.ts';
+import { startOf } from '../protocol/findingVerdict.ts';
+import type { ListedFinding } from '../protocol/incidents.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '../protocol/units.ts';
+import type { TimeIndex } from '../reading/indexing/timeIndex.ts';
+import { bytesOfBlocks } from '../reading/records/block.ts';
+import type { TaskControl } from '../reading/yielder.ts';
+import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
+import type { Snapshot } from '../workspace/snapshot.ts';
 
 /** The times that go into a zip. */
 export interface Cut {

@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import path from 'node:path';
+import { createLogFolder } from '../support/workspaceCopy.mjs';
+import { withCaseLogs } from './caseLogs.mjs';
+import { assertEventually, eventually } from './eventually.mjs';
+
+export const name = 'Shares a finding, and its recipient hovers and correlates in the zip';
+
+export default async (open) => {
+  const inbox = createLogFolder();
+  try {
+    await withCaseLogs('faults/partition-one-way', async (folder) => {
+      const zip = await shareFinding(await open({ folder }));
+      fs.copyFileSync(zip, path.join(inbox, 'case.zip'));
+    });
+    await receive(await open({ folder: inbox, hasWorkspace: false }));
+  } finally {
+    fs.rmSync(inbox, { recursive: true });
+  }
+};
+
+async function shareFinding(workbench) {
+  const { page, folder } = workbench;
+  await workbench.runCommand('Log Lens: Show Incidents');
+  await eventually(workbench.incidentCounts, (status) => /1 incident/.test(status), 'the analysis');
+  await page
+    .locator('[role="tree"][aria-label="Incidents"] .monaco-list-row')
+    .first()
+    .click({ button: 'right' });
+  await workbench.chooseContextMenuItem('Share Logs…');
+  const zip = path.join(folder, 'incident-2026-12-26.zip');
+  const input = page.locator('.quick-input-widget input:visible').first();
+  await assertEventually(async () => assert.equal(await input.inputValue(), zip));
+  await page.getByRole('button', { name: 'OK', exact: true }).click();
+
+  const summary = page.locator('.monaco-dialog-box', { hasText: 'Wrote incident-2026-12-26.zip' });
+  assert.match(await summary.innerText(), /It gives the same finding\.\s+Replaced: .*addresses/);
+  await workbench.screenshot('share-summary');
+  await summary.getByRole('button', { name: 'Show Names' }).click();
+  await eventually(() => workbench.isReadable('Keep this file to yourself', 0), Boolean, 'the list of names');
+  assert.match(
+    await workbench.incidentCounts(),
+    /1 incident/,
+    'the zip is not analysed beside its originals',
+  );
+  return zip;
+}
+
+async function receive(workbench) {
+  const { page } = workbench;
+  await workbench.chooseFile(path.join(workbench.folder, 'case.zip'));
+  await workbench.waitForLanguageMode('ZooKeeper Log');
+  await workbench.screenshot('share-received');
+  await eventually(workbench.incidentCounts, (status) => /1 incident/.test(status), 'the analysis');
+  await page.getByText('These logs are anonymised').first().waitFor();
+}
