@@ -80,6 +80,7 @@ async function pageKeepsFinding(workbench) {
 
   const offsets = { 'zk-1': '+60s', 'zk-2': '+60s', 'zk-3': '+60s' };
   const settings = path.join(workbench.folder, '.vscode/settings.json');
+  fs.mkdirSync(path.dirname(settings), { recursive: true });
   fs.writeFileSync(settings, JSON.stringify({ 'logLens.clockOffsets': offsets }));
   await waitForIncidentPage(workbench, '10:01:');
 }

@@ -39,19 +39,27 @@ async function shareFinding(workbench) {
   await workbench.screenshot('share-summary');
   await summary.getByRole('button', { name: 'Show Names' }).click();
   await eventually(() => workbench.isReadable('Keep this file to yourself', 0), Boolean, 'the list of names');
-  assert.match(
-    await workbench.incidentCounts(),
-    /1 incident/,
-    'the zip is not analysed beside its originals',
-  );
+  await eventually(workbench.incidentCounts, (status) => /1 incident/.test(status), 'only the originals');
   return zip;
 }
 
 async function receive(workbench) {
   const { page } = workbench;
   await workbench.chooseFile(path.join(workbench.folder, 'case.zip'));
-  await workbench.waitForLanguageMode('ZooKeeper Log');
-  await workbench.screenshot('share-received');
   await eventually(workbench.incidentCounts, (status) => /1 incident/.test(status), 'the analysis');
   await page.getByText('These logs are anonymised').first().waitFor();
+  await workbench.screenshot('share-received');
+
+  await workbench.clickTreeRow('Log Bundles', 'zk-1');
+  await workbench.clickTreeRow('Log Bundles', 'zookeeper.log');
+  await workbench.waitForLanguageMode('ZooKeeper Log');
+  await page.locator('.monaco-editor .view-line').nth(5).click();
+  await workbench.goToLine(168);
+  assert.match(await workbench.hoverText(168, '0x201232892210000', /Counter/), /server 2/);
+  await workbench.press('Escape');
+  await workbench.goToLine(181);
+  await workbench.press('Control+Alt+k');
+  await workbench.waitForFinding(/Server 1/);
+  await eventually(() => workbench.isReadable('Unexpected exception', 1), Boolean, "the leader's line");
+  await workbench.screenshot('share-correlated');
 }

@@ -44,14 +44,16 @@ async function askForTarget(began: number | undefined): Promise<vscode.Uri | und
 /** The summary is in a dialog, because the user has to read it before the file is sent. */
 async function showSummary({ bundles }: Services, summary: ShareSummary, zip: vscode.Uri): Promise<void> {
   const { headline, details, namesUri } = summary;
-  const open = t('Open Zip');
-  const showNames = t('Show Names');
+  const open = { title: t('Open Zip') };
+  const showNames = { title: t('Show Names') };
+  const close = { title: t('Close'), isCloseAffordance: true };
   const detail = details.map((line) => visibleText(line).replace(/^ {2}/, '• ')).join('\n');
   const choice = await vscode.window.showInformationMessage(
     visibleText(headline),
     { modal: true, detail },
     open,
     showNames,
+    close,
   );
   if (choice === open) await bundles.open(zip);
   if (choice === showNames && namesUri !== undefined)

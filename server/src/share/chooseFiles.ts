@@ -6,6 +6,7 @@ import { isDescription } from '../files/describedStates.ts';
 import { localPath } from '../files/fileUris.ts';
 import type { LogFile, Unusable } from '../files/logFile.ts';
 import { fileOf } from '../files/partAt.ts';
+import { searchLog } from '../files/searchLog.ts';
 import { MASK } from '../log/secretNames.ts';
 import type { LineLocation } from '../protocol/incidents.ts';
 import { bufferSizeOfBlocks } from '../reading/records/block.ts';
@@ -17,12 +18,14 @@ import { type ClusterFile, textOf } from '../workspace/nodes/clusterFiles.ts';
 import { incompleteFileNotes } from '../workspace/partlyRead.ts';
 import { shortInputsOf } from '../workspace/shortInputs.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
+import { LOG_END } from '../zookeeper/kubernetes/objectLists.ts';
 import type { Cuts } from '../zookeeper/shareManifest.ts';
 import type { Cut } from './cut.ts';
 import { knownDescription } from './descriptions.ts';
 import { isKnownInAttachment } from './knownLines.ts';
 import { knownInPaste } from './pastes.ts';
-import { linesIn, selectLines, Selection } from './selectLines.ts';
+import { Selection } from './selection.ts';
+import { linesIn, selectLines } from './selectLines.ts';
 import { type SharedFile, type SharedText, sumOf } from './sharedFile.ts';
 import { sharedCaptures, sharedSamples } from './traffic.ts';
 
@@ -84,7 +87,7 @@ export async function chooseFiles(
   const files = [
     ...[...texts.values()].filter((file) => file !== undefined),
     ...capture.flatMap((dated) => sharedCaptures(dated, cut.traffic, control)),
-    ...(await sharedSamples(tcpmon, cut.traffic, roster, control)),
+    ...(await sharedSamples(tcpmon, cut, roster, control)),
   ];
   const unusedNotes = snapshot.notes.filter((uri) => !texts.has(uri));
   const wholeFiles = {
@@ -120,19 +123,15 @@ async function sharedText(
   { signal }: TaskControl,
 ): Promise<SharedText | undefined> {
   const [attachment] = attachments;
-  const json =
-    attachment &&
-    isDescription(attachment) &&
-    logs.length === 0 &&
-    (await knownDescription(attachment, mask));
-  if (json) {
-    const path = (attachment.path ?? attachment.name).replace(/\.ya?ml$/, '.json');
+  const json = attachment && isDescription(attachment) ? await knownDescription(attachment, mask) : undefined;
+  if (json !== undefined && logs.length === 0) {
+    const path = (attachment?.path ?? 'objects.json').replace(/\.ya?ml$/, '.json');
     return { path, leftOut: {}, isClean: true, lines: () => [json.split('\n')] };
   }
   const selection = new Selection();
   const known: string[] = [];
   let unknownCount = 0;
-  for (const file of attachments)
+  for (const file of json === undefined ? attachments : [])
     for (const { line, text } of (await linesOfAttachment(file)).lines) {
       if (isKnownInAttachment(file.kind, text) || (cited.has(line) && !isDescription(file))) {
         selection.add(line);
@@ -145,6 +144,7 @@ async function sharedText(
     await selectLines(dated, { periods, cited, activePeriods: activity, signal }, selection);
   if (selection.count === 0) return undefined;
   const file = first.log.sharedFile?.() ?? first.log;
+  if (json !== undefined) return sharedDump(file, json, selection);
   const { lines, count } = await file.timeIndex({ signal });
   const unknown = (lines[count] ?? 0) - selection.count + selection.shortened.size - selection.outsidePeriod;
   return {
@@ -154,6 +154,24 @@ async function sharedText(
     ),
     leftOut: { linesOutsidePeriod: selection.outsidePeriod, otherLines: unknown },
     lines: () => selectedLines(file, selection),
+  };
+}
+
+/** The output of `kubectl cluster-info dump` has the logs of containers after its objects, and begins with the nodes. */
+async function sharedDump(file: LogFile, objects: string, selection: Selection): Promise<SharedText> {
+  const marks = [Buffer.from('==== START logs for container '), Buffer.from(LOG_END)];
+  await searchLog(file, marks, (matches) => {
+    for (const { line } of matches) selection.add(line);
+    return true;
+  });
+  const nodes = JSON.stringify({ kind: 'NodeList', apiVersion: 'v1', items: [] }, undefined, 4);
+  return {
+    path: (file.path ?? 'dump.json').replace(/\.ya?ml$/, '.json'),
+    leftOut: {},
+    async *lines() {
+      yield `${nodes}\n${objects}`.split('\n');
+      yield* selectedLines(file, selection);
+    },
   };
 }
 

@@ -20,6 +20,8 @@ export interface Cut {
   readonly traffic: readonly Span[];
   /** In these times, the unknown records of other programs keep their timestamps. */
   readonly activity: readonly Span[];
+  /** Whether tcpmon's samples of clients' sockets go in, which show whether a server froze. */
+  readonly hasClientSockets: boolean;
 }
 
 /** Logs compress to less than an eighth, so this much text fits into 25 MB. */
@@ -50,11 +52,12 @@ export async function cutsFor(
   const choices = await logChoices(moments, logs, snapshot, control);
   const traffic = (margin: number): Span[] => widened(moments, margin).slice(-MAX_TRAFFIC_PERIODS);
   return [
-    { logs: choices.usual, traffic: traffic(TRAFFIC_MARGIN_MS), activity: [] },
+    { logs: choices.usual, traffic: traffic(TRAFFIC_MARGIN_MS), activity: [], hasClientSockets: false },
     {
       logs: choices.wider,
       traffic: traffic(WIDE_TRAFFIC_MARGIN_MS),
       activity: widened(moments, WIDE_TRAFFIC_MARGIN_MS),
+      hasClientSockets: true,
     },
   ];
 }

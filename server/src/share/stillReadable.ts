@@ -25,7 +25,8 @@ export class StillReadable {
     if (action && (isCommand || this.#hasOwnWord(action.what))) this.#add(this.#commands, action.what);
     if (isCommand) return;
     for (const [path] of line.matchAll(PATHS))
-      if (isFilePath(path)) this.addPath(path.replace(/\/version-2\b.*|\/[^/]*\.(?:jar|\w{2,4})$/, ''));
+      if (isFilePath(path))
+        this.addPath(path.replace(/\/(?:version-2\b|bin\/\.\.).*|\/[^/]*\.(?:jar|\w{2,4})$/, ''));
   }
 
   addPath(path: string): void {

@@ -9,7 +9,7 @@ import { bytesAt } from '../reading/source/byteSource.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Roster } from '../workspace/nodes/roster.ts';
-import { blocksIn } from './cut.ts';
+import { blocksIn, type Cut } from './cut.ts';
 import { linesIn } from './selectLines.ts';
 import type { SharedCapture, SharedText } from './sharedFile.ts';
 
@@ -30,13 +30,19 @@ export function sharedCaptures(
 }
 
 const ELECTION_PORT = 3888;
+const CLIENT_PORT = 2181;
 
-/** Matches the samples of the quorum's and the election's sockets. */
-function socketPattern({ nodes }: Roster): RegExp {
+/** Matches the samples of the sockets on the servers' ports. */
+function socketPattern({ nodes }: Roster, hasClientSockets: boolean): RegExp {
+  const traits = ['quorum', 'election', ...(hasClientSockets ? ['client'] : [])];
   const configured = nodes
     .flatMap(({ facts }) => facts)
-    .flatMap(({ trait, value }) => (trait === 'quorum' || trait === 'election' ? portOf(value) : []));
-  const ports = new Set([...quorumPorts(configured.filter(Boolean)), ELECTION_PORT]);
+    .flatMap(({ trait, value }) => (traits.includes(trait) && portOf(value)) || []);
+  const ports = new Set([
+    ...quorumPorts(configured),
+    ELECTION_PORT,
+    ...(hasClientSockets ? [CLIENT_PORT] : []),
+  ]);
   return new RegExp(String.raw`${portPattern([...ports]).source}(?!\d)`);
 }
 
@@ -46,11 +52,11 @@ const COUNTERS = /^(?:nic|net)\b/;
 /** Returns the text export of each host and period. Rejects with an I/O error or the signal's reason. */
 export async function sharedSamples(
   logs: readonly DatedLog[],
-  periods: readonly Span[],
+  { traffic: periods, hasClientSockets }: Cut,
   roster: Roster,
   control: TaskControl,
 ): Promise<SharedText[]> {
-  const sockets = socketPattern(roster);
+  const sockets = socketPattern(roster, hasClientSockets);
   const isWanted = (line: string): boolean => sockets.test(line) || COUNTERS.test(line);
   const files: SharedText[] = [];
   for (const recording of Map.groupBy(logs, ({ log }) => recordingOf(log)).values())

@@ -8,6 +8,7 @@ import type { ShareManifest } from '../zookeeper/shareManifest.ts';
 import { cleanLine } from './cleanLine.ts';
 import { memoByShape } from './names/shapes.ts';
 import type { StandIns } from './names/standIns.ts';
+import { shapeWithNamesOf } from './names/words.ts';
 import { type SharedFile, type SharedText, sumOf } from './sharedFile.ts';
 import { StillReadable } from './stillReadable.ts';
 import { relativeNames, uniquePaths } from './zipPaths.ts';
@@ -67,7 +68,7 @@ async function findNames(
   control: TaskControl,
 ): Promise<void> {
   const yielder = new Yielder(control);
-  const addFrom = memoByShape((line) => standIns.addFrom(cleanLine(line, mask)));
+  const addFrom = memoByShape((line) => standIns.addFrom(cleanLine(line, mask)), shapeWithNamesOf);
   for (const path of names) standIns.addFrom(`./${path.join('/')}`);
   for (const file of files.filter((each) => 'lines' in each))
     for await (const lines of file.lines()) {

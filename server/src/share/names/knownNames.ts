@@ -4,7 +4,6 @@ import { readKubernetesOutput } from '../../files/kubernetes/readOutput.ts';
 import { collectionsAmong } from '../../workspace/collections.ts';
 import { originsIn } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { workloadOf } from '../../zookeeper/kubernetes/podNames.ts';
 import type { StandIns } from './standIns.ts';
 
 /** Rejects with an I/O error. */
@@ -19,18 +18,14 @@ export async function addKnownNames(snapshot: Snapshot, standIns: StandIns): Pro
     ...collectionsAmong(snapshot.nonLogFiles).map(({ host }) => host),
   ];
   // A name with a space, such as `server 3`, is one of our own.
-  for (const host of hosts)
-    if (host && !host.includes(' ')) standIns.add('host', withoutGeneratedSuffix(host));
+  for (const host of hosts) if (host && !host.includes(' ')) standIns.add('host', host);
   for (const file of attachments.filter(({ kind }) => kind === 'kubernetes')) {
     const { pods, events } = await readKubernetesOutput(file);
     for (const { name, namespace } of [...pods, ...events]) {
-      standIns.add('host', withoutGeneratedSuffix(name));
+      standIns.add('host', name);
       standIns.add('namespace', namespace ?? '');
     }
     for (const { node = '', helmRelease = '' } of pods)
       for (const name of [node, helmRelease]) standIns.add('host', name);
   }
 }
-
-/** The suffix of a Deployment's pod is random, and shows that it is one. */
-const withoutGeneratedSuffix = (name: string): string => (/-\d{1,3}$/.test(name) ? name : workloadOf(name));

@@ -1,6 +1,6 @@
 // Finds names by their place in a line, or by their form.
 import { parse } from 'tldts';
-import { readSyslogLine } from '../../log/syslogHeader.ts';
+import { isHostProgram, readSyslogLine } from '../../log/syslogHeader.ts';
 import { classOf, stemOf, wordsOf } from './words.ts';
 
 export type NameKind = 'host' | 'domain' | 'user' | 'namespace' | 'subject' | 'znode';
@@ -15,10 +15,12 @@ export interface NameOnLine {
 type Position = readonly [kind: NameKind, pattern: RegExp, isName?: (name: string) => boolean];
 
 /** A thread may be named after its class and a host: `ListenerHandler-zk1`. */
-const HOST = String.raw`(?<![\w.-])(?:(?:[A-Z][a-z]{1,20}){2,6}-)?([A-Za-z\d](?:[\w.-]{0,250}[A-Za-z\d])?)`;
+const HOST = String.raw`(?<![\w.-])(?:[A-Z][a-z]{1,20}[A-Z][A-Za-z]{1,40}-)?([A-Za-z\d](?:[\w.-]{0,250}[A-Za-z\d])?)`;
 const NAME = String.raw`([\p{L}\d_](?:[\p{L}\d_.-]{0,250}[\p{L}\d_])?)`;
 const QUOTE = String.raw`\\?["']?`;
 const ADDRESS = String.raw`(?:\d{1,3}\.\d{1,3}\.\d{1,3}\.\d|\[?[\da-f]{1,4}:[\da-f]{0,4}:|<unresolved>)`;
+/** Also a Kerberos realm. A class of Java and a unit of systemd may follow an `@` too. */
+const MAIL_DOMAIN = String.raw`(?![\w.-]{1,200}\.(?:service|[A-Z][a-z]{1,20}[A-Z]))(?:[A-Za-z][\w-]{0,62}(?:\.[A-Za-z][\w-]{0,62}){1,12}|[A-Z]{3,30})`;
 const PATH = String.raw`(\/[^\s,;:"'\\()[\]{}<>|=]{1,1000})`;
 
 const position = (kind: NameKind, source: string, isName?: Position[2]): Position => {
@@ -40,7 +42,12 @@ function isDomain(name: string): boolean {
   const { isIcann, publicSuffix } = parse(name);
   // A setting such as `user.name` ends in a top-level domain too.
   const isSetting = classOf(publicSuffix ?? '') === 'ordinary' && (publicSuffix ?? '').length > 2;
-  return isIcann === true && !isSetting && wordsOf(name).slice(0, -1).some(isPrivate);
+  return (
+    isIcann === true &&
+    !isSetting &&
+    !/^(?:id|ms)$/.test(publicSuffix ?? '') &&
+    wordsOf(name).slice(0, -1).some(isPrivate)
+  );
 }
 
 const isPrivate = (word: string): boolean => classOf(stemOf(word)) === 'private';
@@ -51,15 +58,15 @@ const looksLikeHost = (name: string): boolean =>
 
 /** The folders of a host's or an image's root. Any other path may be a znode's. */
 const FILE_PATH =
-  /^\/(?:var|opt|usr|etc|home|tmp|srv|mnt|dev|proc|sys|run|lib|lib64|bin|sbin|root|conf|logs?|data\w*|bitnami|apache-[^/]*)(?:\/|$)|\/version-2\b|\.(?:jar|cfg|log|xml|properties|sh|jks|keytab|conf)\b/;
+  /^\/(?:var|opt|usr|etc|home|tmp|srv|mnt|dev|proc|sys|run|lib|lib64|bin|sbin|root|conf|logs?|data\w*|bitnami|(?:apache|docker)-[^/]*|memfd)(?:\/|$)|\/version-2\b|\.(?:jar|cfg|log|xml|properties|sh|jks|keytab|conf)\b/;
 
 export const isFilePath = (path: string): boolean => FILE_PATH.test(path);
 
-export const ANY_PATH = String.raw`(?<![\w./~<*-])(?!\/${ADDRESS}|\/\/)${PATH}`;
+export const ANY_PATH = String.raw`(?<![\w./~<*\]-])(?!\/${ADDRESS}|\/\/|\/Stage\[)${PATH}`;
 
 const POSITIONS: readonly Position[] = [
   // As Java and kazoo print an address, with a port of ZooKeeper or any other, and in a URL.
-  position('host', `${HOST}[/(]${ADDRESS}`),
+  position('host', `${HOST}[/(]${ADDRESS}`, (name) => !name.endsWith('Thread')),
   position('host', String.raw`${HOST}:(?:2[12]8\d|[23]88\d)(?!\d)`),
   position('host', String.raw`${HOST}[:,]\d{4,5}(?![\w.])`, looksLikeHost),
   position('host', String.raw`:\/\/(?:[^\s/@]{1,200}@)?${NAME}`),
@@ -79,14 +86,10 @@ const POSITIONS: readonly Position[] = [
   // Mail addresses and Kerberos principals.
   position(
     'user',
-    String.raw`(?<![\p{L}\d_.+-])([\p{L}\d_.+-]{1,100})(?:\/[\w.-]{1,250})?@(?=[A-Za-z][\w-]{0,62}\.[A-Za-z]|[A-Z]{3})`,
+    String.raw`(?<![\p{L}\d_.+-])([\p{L}\d_.+-]{1,100})(?:\/[\w.-]{1,250})?@(?=${MAIL_DOMAIN})`,
   ),
   position('host', String.raw`\w\/${NAME}@[A-Z]{2}`),
-  position(
-    'domain',
-    String.raw`[\p{L}\d]@([A-Za-z][\w-]{0,62}(?:\.[\w-]{1,63}){1,12}|[A-Z]{3,30})`,
-    (name) => !/\.service$/.test(name),
-  ),
+  position('domain', String.raw`[\p{L}\d]@(${MAIL_DOMAIN})`),
   position(
     'user',
     String.raw`(?:\b(?:user\.name|[Uu]ser(?:[Nn]ame)?|USER|ruser|logname|auth(?:entication|orization|orized)ID)${QUOTE}(?:=|: ?)|(?:\/home\/|[\\/]Users[\\/]{1,2})|\b(?:for|of|by|as) user:? |\bUser '|\bAccepted \w{1,20} for |\bsudo(?:\[\d{1,10}\])?: {1,20}(?=\S{1,64} : )|\b(?:runuser|sudo) -u |\bauthorizedID: |\b(?:digest|sasl)[:,] ?'?)${QUOTE}${NAME}`,
@@ -115,8 +118,9 @@ export function namesOn(line: string): NameOnLine[] {
   for (const [kind, pattern, isName] of POSITIONS)
     for (const { 1: name = '', indices } of line.matchAll(pattern))
       if (isName?.(name) ?? true) names.push({ kind, name, start: indices?.[1]?.[0] ?? 0 });
-  const host = readSyslogLine(line)?.host;
-  if (host) names.push({ kind: 'host', name: host, start: line.indexOf(` ${host} `) + 1 });
+  const { host, tag = '', pid } = readSyslogLine(line) ?? {};
+  if (host && (pid !== '' || isHostProgram(tag)))
+    names.push({ kind: 'host', name: host, start: line.indexOf(` ${host} `) + 1 });
   return names;
 }
 

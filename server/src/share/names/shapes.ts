@@ -4,10 +4,13 @@ import { shapeOf } from './words.ts';
 const MAX_SHAPES = 50_000;
 
 /** Returns a function that calls `decide` only for the first line of each shape. */
-export function memoByShape<Result>(decide: (line: string) => Result): (line: string) => Result {
+export function memoByShape<Result>(
+  decide: (line: string) => Result,
+  keyOf = shapeOf,
+): (line: string) => Result {
   const results = new Map<string, { readonly result: Result }>();
   return (line) => {
-    const shape = shapeOf(line);
+    const shape = keyOf(line);
     let known = results.get(shape);
     if (!known) {
       if (results.size >= MAX_SHAPES) results.clear();

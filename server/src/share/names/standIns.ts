@@ -17,6 +17,9 @@ const PREFIXES: Readonly<Record<NameKind, string>> = {
 const VOWELS = 'aeiou';
 const CONSONANTS = 'bdgklmnrtv';
 
+/** The suffix of a Deployment's pod is random, and shows that it is one. */
+const GENERATED_SUFFIX = /-[b-df4-9]{8,10}-[b-df-hj-np-tv-xz24-9]{5}$/;
+
 /** Words that hyphens or underscores join. */
 const TOKEN = new RegExp(`(${NO_NAME})|${WORD}(?:[-_]${WORD}){0,40}`, 'g');
 const WORDS = new RegExp(WORD, 'g');
@@ -49,7 +52,7 @@ export class StandIns {
     if (this.#names.has(key)) return;
     if (kind === 'host') this.#hosts.add(key);
     const isHostName = kind === 'host' || kind === 'domain';
-    const own = isHostName ? withoutPublicSuffix(key) : key;
+    const own = isHostName ? withoutPublicSuffix(key).replace(GENERATED_SUFFIX, '') : key;
     const stems = wordsOf(own)
       .map(stemOf)
       .filter((stem) => isReplaced(stem, kind));

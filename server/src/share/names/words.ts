@@ -8,7 +8,7 @@ const GENERIC = `
   kafka broker hbase hadoop hdfs yarn hive solr spark flink storm nifi clickhouse patroni postgres postgresql bookkeeper
   bookie pulsar dubbo druid curator kazoo regionserver namenode datanode journalnode zkfc tcpmon tcpdump docker compose
   kubernetes kube kubelet k8s helm bitnami confluent strimzi apache oracle openjdk java javax jdk sun github debian ubuntu
-  redhat centos linux com net org io krbtgt system systemd cron sudo ansible puppet`;
+  redhat centos linux com net org io krbtgt system systemd cron sudo ansible puppet kubectl getty cport myid cn name`;
 
 /** The znodes that ZooKeeper, Kafka, HBase, Solr, Hadoop and Curator define. */
 const DEFINED_ZNODES = `
@@ -24,7 +24,7 @@ const OF_OTHERS = `
   jan feb mar apr may jun jul aug sep oct nov dec mon tue wed thu fri sat sun utc gmt cst cet cest est edt pst pdt
   fatal severe error err warn warning notice info debug trace true false none yes the and for from with not was are has
   var opt usr etc home tmp srv mnt dev sys run lib bin sbin share conf data datalog version myid cfg dynamic properties
-  jar jre packages amd x86 mntr srvr cons cap txt out xml yaml yml args pcap tar zip current previous collected journal syslog messages auth kern dmesg dpkg yum
+  jar jre jni gnu mvngit packages amd x86 mntr srvr cons cap txt out xml yaml yml args pcap tar zip current previous collected journal syslog messages auth kern dmesg dpkg yum
   heap young old full mixed pause eden survivor tenured metaspace allocation failure ergonomics concurrent mark remark
   cleanup sweep evacuation normal parallel serial safepoint total time times real secs used free capacity committed
   reserved space generation class region regions humongous phases task tasks cpu cpus memory swap physical page before
@@ -39,7 +39,9 @@ const OF_OTHERS = `
   killing created pulled pulling back off evicted volume volumes mounts claim port ports statefulset deployment timeout
   delay period stdout stderr stream level logger timestamp date zone addresses gap end other folder mode latency min avg
   max received sent connections outstanding zxid queued recved follower observer standalone participant state fd peer
-  environment path library vendor compiler arch file key store trust watch watches write read disk device snap txn`;
+  environment path library vendor compiler arch file key store trust watch watches write read disk device snap txn
+  build classes libs jars providers metrics src resources target temurin secrets serviceaccount input paste notes describe
+  tmpfiles setup clean logind rsyslog dbus update utmp runlevel sysstat atd sysusers chrony logrotate timer audit jstack`;
 
 const wordsIn = (text: string): string[] => text.toLowerCase().match(/[a-z][a-z\d]*/g) ?? [];
 
@@ -57,7 +59,8 @@ export type WordClass = 'generic' | 'ordinary' | 'private';
 /** Classifies a word in lower case, without the number at its end. */
 export function classOf(stem: string): WordClass {
   const isId = /^(?=.*\d)[\da-f]+$/.test(stem);
-  if (stem.length < 2 || isId || GENERIC_WORDS.has(stem)) return 'generic';
+  const isQuantity = /^\d+[a-z]{1,4}$/.test(stem);
+  if (stem.length < 2 || isId || isQuantity || GENERIC_WORDS.has(stem)) return 'generic';
   ordinaryWords ??= new Set(wordsIn([OF_OTHERS, DEFINED_ZNODES, ...knownTexts()].join(' ')));
   const mayBePartOfId = /^[a-f]+$/.test(stem);
   return mayBePartOfId || /^[a-z]{2}$/.test(stem) || ordinaryWords.has(stem) ? 'ordinary' : 'private';
@@ -78,6 +81,10 @@ export const stemOf = (word: string): string => word.replace(/(?<!\d)\d+$/, '').
 
 /** Is equal for texts that differ only in their numbers. A long number may be a secret, where a port is none. */
 export const shapeOf = (text: string): string => text.replaceAll(/0x[\da-f]+|\d{1,5}/g, '0');
+
+/** Like {@link shapeOf}, but keeps the numbers at the end of a name, so that each host is listed. */
+export const shapeWithNamesOf = (text: string): string =>
+  text.replaceAll(/0x[\da-f]+|(?<![a-z\d]|[a-z]{2}\d{0,3}-(?:\d{1,3}-)?)\d+/g, '0');
 
 /** What is never a name: an escaped character before one, a hexadecimal id, and the classes of known libraries. */
 export const NO_NAME = String.raw`\\(?:u00[01]\w|[nrt])|#0[0-4]\d|%[2-7][\dA-F]|0x[\da-f]+|(?:org\.apache|javax?|jdk|sun|io\.netty|org\.eclipse)(?:\.[a-z][a-z\d]*)*\.[A-Z][\w$.]*`;
