@@ -40,6 +40,9 @@ export const isKnownInGcLog = (line: string): boolean => matchesAny(GC_DETAILS, 
 const CLIENT_LOGGER =
   /\b(?:org\.apache|o\.a)\.(?:zookeeper|curator|z|c\.f)\.|\bClientCnxn|\bkazoo\.(?:client|protocol)|:ZOO_[A-Z]{4,5}@|Client environment:/;
 
+/** In a syslog, the second line of a pause is a record of its own. */
+const PAUSE_DETAILS = /(?:^|\s)(?:No GCs detected$|GC pool ')/;
+
 const TIME_DAEMON = /\b(?:chronyd|ntpd|ntpdate|systemd-timesyncd|timesyncd)(?:\[\d{1,10}\])?: /;
 const KERNEL_MESSAGES =
   /Linux version \d|Out of memory|invoked oom-killer|blocked for more than|soft lockup|I\/O error|Remounting filesystem|-fs error|Link (?:is )?(?:[Dd]own|[Uu]p)|table full|SYN flooding|[Cc]locksource|PM: suspend/;
@@ -64,7 +67,10 @@ function isSystemLine(line: string): boolean {
 
 /** Whether a line of another program's log is one of ZooKeeper's client, of a known program or of the system. */
 export const isKnownInOtherLog = (line: string, { clients }: Dialect): boolean =>
-  CLIENT_LOGGER.test(line) || clients?.parseLine(line, '') !== undefined || isSystemLine(line);
+  CLIENT_LOGGER.test(line) ||
+  PAUSE_DETAILS.test(line) ||
+  clients?.parseLine(line, '') !== undefined ||
+  isSystemLine(line);
 
 const KUBERNETES_LINES = [
   // Tables of pods and events.

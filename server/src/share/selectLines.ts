@@ -23,9 +23,7 @@ export interface LineChoice extends TaskControl {
 }
 
 export const linesIn = (bytes: Uint8Array): string[] =>
-  decodeLines(bytes)
-    .replace(/\r?\n$/, '')
-    .split(/\r?\n/);
+  decodeLines(bytes).replaceAll('\r\n', '\n').replace(/\n$/, '').split('\n');
 
 function* recordsIn({ bytes, firstLine, headerLines, stamps }: Block): Generator<RecordLines> {
   const lines = linesIn(bytes);

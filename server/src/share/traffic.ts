@@ -6,6 +6,7 @@ import { instant, type Span } from '../log/instant.ts';
 import { portOf, portPattern, quorumPorts } from '../log/ports.ts';
 import { bytesOfBlocks } from '../reading/records/block.ts';
 import { bytesAt } from '../reading/source/byteSource.ts';
+import { isPrinted } from '../reading/source/printedText.ts';
 import type { TaskControl } from '../reading/yielder.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Roster } from '../workspace/nodes/roster.ts';
@@ -43,11 +44,12 @@ function socketPattern({ nodes }: Roster, hasClientSockets: boolean): RegExp {
     ELECTION_PORT,
     ...(hasClientSockets ? [CLIENT_PORT] : []),
   ]);
-  return new RegExp(String.raw`${portPattern([...ports]).source}(?!\d)`);
+  return portPattern([...ports]);
 }
 
-/** The counters of the interfaces and the host. */
-const COUNTERS = /^(?:nic|net)\b/;
+/** The counters of the interfaces. */
+const COUNTERS = String.raw`^nic\b`;
+const BATCH_BLOCKS = 256;
 
 /** Returns the text export of each host and period. Rejects with an I/O error or the signal's reason. */
 export async function sharedSamples(
@@ -57,7 +59,6 @@ export async function sharedSamples(
   control: TaskControl,
 ): Promise<SharedText[]> {
   const sockets = socketPattern(roster, hasClientSockets);
-  const isWanted = (line: string): boolean => sockets.test(line) || COUNTERS.test(line);
   const files: SharedText[] = [];
   for (const recording of Map.groupBy(logs, ({ log }) => recordingOf(log)).values())
     for (const period of periods) {
@@ -68,7 +69,7 @@ export async function sharedSamples(
         path: join(dirname(path), name),
         leftOut: {},
         ...(decoded && { hasTags: true }),
-        lines: () => samplesIn(parts, period, isWanted, control),
+        lines: () => samplesIn(parts, period, sockets, control),
       });
     }
   return files;
@@ -77,15 +78,24 @@ export async function sharedSamples(
 async function* samplesIn(
   parts: readonly DatedLog[],
   period: Span,
-  isWanted: (line: string) => boolean,
+  port: RegExp,
   control: TaskControl,
 ): AsyncGenerator<string[]> {
+  const wanted = new RegExp(String.raw`${COUNTERS}|${port.source}(?!\d)`);
   for (const { log, clock } of parts) {
     const timeIndex = await log.timeIndex(control);
-    for (const block of blocksIn(timeIndex, clock, [period])) {
-      const from = timeIndex.offsets[block] ?? 0;
-      const bytes = await log.read((source) => bytesAt(source, from, bytesOfBlocks(timeIndex, block)));
-      yield linesIn(bytes).filter(isWanted);
-    }
+    const inPeriod = blocksIn(timeIndex, clock, [period]);
+    for (let first = 0; first < inPeriod.length; first += BATCH_BLOCKS)
+      yield await log.read(async (source) => {
+        const batch = inPeriod.slice(first, first + BATCH_BLOCKS);
+        // Most sockets are those of clients, and need not be printed.
+        const blocks = (isPrinted(source) && (await source.withAddress?.(batch, port))) || batch;
+        const lines: string[][] = [];
+        for (const block of blocks) {
+          const bytes = await bytesAt(source, timeIndex.offsets[block] ?? 0, bytesOfBlocks(timeIndex, block));
+          lines.push(linesIn(bytes).filter((line) => wanted.test(line)));
+        }
+        return lines.flat();
+      });
   }
 }

@@ -1,17 +1,18 @@
 // The last check before a zip is written: no replaced name or address is anywhere in it.
 import { t } from '#translate';
 import { CannotAnswer } from '../../correlation/pivot.ts';
+import { MAX_SHAPES } from './shapes.ts';
 import type { StandIns } from './standIns.ts';
-import { NO_NAME, wordsOf } from './words.ts';
+import { NO_NAME, shapeOf, wordsOf } from './words.ts';
 
 const NO_NAMES = new RegExp(NO_NAME, 'g');
 /** Shorter words appear in binary data by chance. */
 const LONG_WORD = /[a-z][a-z\d]{5,}/gi;
-/** Most words of a log are numbers. */
-const WORDS_WITH_LETTER = /(?<![a-z\d])\d*[a-z][a-z\d]*/gi;
 
 export class LeftoverSearch {
   readonly #standIns: StandIns;
+  /** A word is private whatever its numbers are, so one line of each shape is enough. */
+  readonly #checkedShapes = new Set<string>();
   readonly #findAddress: (text: string) => string | undefined;
 
   /** Create it after all addresses were replaced. */
@@ -22,9 +23,11 @@ export class LeftoverSearch {
 
   /** Throws {@link CannotAnswer} if a piece of a file has a replaced name or address. */
   checkText(text: string, path: string): void {
-    const plain = text.replace(NO_NAMES, ' ');
-    const words = /\P{ASCII}/u.test(plain) ? wordsOf(plain) : plain.match(WORDS_WITH_LETTER);
-    refuse(this.#findWord(words), path);
+    const shapes = new Set(shapeOf(text).split('\n')).difference(this.#checkedShapes);
+    if (this.#checkedShapes.size > MAX_SHAPES) this.#checkedShapes.clear();
+    for (const shape of shapes) this.#checkedShapes.add(structuredClone(shape));
+    const lines = shapes.size === 0 ? [] : text.split('\n').filter((line) => shapes.delete(shapeOf(line)));
+    refuse(this.#findWord(wordsOf(lines.join('\n').replace(NO_NAMES, ' '))), path);
     this.checkAddresses(text, path);
   }
 

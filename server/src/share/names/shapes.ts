@@ -1,7 +1,7 @@
 // A log repeats a few messages with other numbers, so what does not depend on those is decided once for each.
 import { shapeOf } from './words.ts';
 
-const MAX_SHAPES = 50_000;
+export const MAX_SHAPES = 50_000;
 
 /** Returns a function that calls `decide` only for the first line of each shape. */
 export function memoByShape<Result>(
