@@ -6,7 +6,7 @@ import { collectedHosts } from './collectedHosts.mjs';
 import { figure, MAX_PEAK, megabytes, ratioFigure } from './figures.mjs';
 import { LanguageServer } from './languageServer.mjs';
 import { START } from './weeksLog.mjs';
-import { checkCount, medianRuns } from './workloads.mjs';
+import { checkCount, medianRuns, shareFigure } from './workloads.mjs';
 
 const OUTAGES = 4;
 const [FIRST_OUTAGE, SECOND_OUTAGE] = [30, 82.5].map((minutes) =>
@@ -42,6 +42,7 @@ export async function collection(run) {
     ratioFigure(`${label} (CPU)`, cpu / baseCpu, base, maxRatio, { seconds: cpu });
   return [
     row('A collection of five full hosts: `incidents`', listed),
+    await shareFigure(run, 'The same: `share`', full.archives),
     row('The same: `correlate`', first),
     cpuRow('After that, about another outage', second.cpu, secondOfLogs.cpu, 'the logs alone', 2),
     cpuRow('Editor: the server log, a hover and the jump', visited.jump, ofLogs.jump, 'the logs alone', 1.5),

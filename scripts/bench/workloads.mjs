@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { isInstalled, measure, shellQuote } from './commands.mjs';
 import { MAX_PEAK, median, megabytes, ratioFigure, runFigure } from './figures.mjs';
 import { backupsFolder, brokersFolder, weeksFolder } from './folders.mjs';
@@ -23,6 +23,7 @@ export async function weeks(run) {
       'Three weeks: `incidents`': ['incidents', folder],
       'Three weeks: `correlate --at` after that': ['correlate', folder, '--at', at],
     })),
+    await shareFigure(run, 'Three weeks: `share --incident`', folder, ['--incident', '3']),
     ...(await timeCommands(run, { 'Three weeks: `session ID`': ['session', sessionId(1_000), folder] })),
     ...(await timeCommands(run, { 'Three weeks: a script that reads and parses each line': logs }, [
       process.execPath,
@@ -180,6 +181,19 @@ export async function medianRuns({ rounds, cli, against }, commands, program) {
       otherCpu: medianOf(other, 'cpu'),
       otherSeconds: medianOf(other, 'wall'),
     };
+  });
+}
+
+/** Times `share` beside `incidents`, both with an empty cache. A zip is never replaced, so there is one round. */
+export async function shareFigure(run, label, folder, options = []) {
+  const once = { ...run, rounds: 1, against: undefined };
+  const zip = join(mkdtempSync(join(tmpdir(), 'log-lens-zip-')), 'case.zip');
+  const [listed] = await medianRuns(once, [['incidents', folder]]);
+  const [shared] = await medianRuns(once, [['share', folder, '--output', zip, ...options]]);
+  const { size } = statSync(zip);
+  rmSync(dirname(zip), { recursive: true });
+  return ratioFigure(`${label}, ${megabytes(size)} (CPU)`, shared.cpu / listed.cpu, '`incidents`', 3, {
+    seconds: shared.cpu,
   });
 }
 

@@ -24,17 +24,18 @@ async function shareFinding(workbench) {
   const { page, folder } = workbench;
   await workbench.runCommand('Log Lens: Show Incidents');
   await eventually(workbench.incidentCounts, (status) => /1 incident/.test(status), 'the analysis');
-  await page
-    .locator('[role="tree"][aria-label="Incidents"] .monaco-list-row')
-    .first()
-    .click({ button: 'right' });
-  await workbench.chooseContextMenuItem('Share Logs…');
-  const zip = path.join(folder, 'incident-2026-12-26.zip');
+  await page.locator('[role="tree"][aria-label="Incidents"] .monaco-list-row').first().click();
+  await workbench
+    .webview()
+    .getByRole('heading', { name: /^Server 1/ })
+    .waitFor();
+  await workbench.runFromContextMenu('Share Logs…');
+  const zip = path.join(folder, 'zookeeper-incident-2026-12-26.zip');
   const input = page.locator('.quick-input-widget input:visible').first();
   await assertEventually(async () => assert.equal(await input.inputValue(), zip));
   await page.getByRole('button', { name: 'OK', exact: true }).click();
 
-  const summary = page.locator('.monaco-dialog-box', { hasText: 'Wrote incident-2026-12-26.zip' });
+  const summary = page.locator('.monaco-dialog-box', { hasText: 'Wrote zookeeper-incident-2026-12-26.zip' });
   assert.match(await summary.innerText(), /It gives the same finding\.\s+Replaced: .*addresses/);
   await workbench.screenshot('share-summary');
   await summary.getByRole('button', { name: 'Show Names' }).click();
@@ -47,11 +48,8 @@ async function receive(workbench) {
   const { page } = workbench;
   await workbench.chooseFile(path.join(workbench.folder, 'case.zip'));
   await eventually(workbench.incidentCounts, (status) => /1 incident/.test(status), 'the analysis');
-  await page.getByText('These logs are anonymised').first().waitFor();
   await workbench.screenshot('share-received');
 
-  await workbench.clickTreeRow('Log Bundles', 'zk-1');
-  await workbench.clickTreeRow('Log Bundles', 'zookeeper.log');
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await page.locator('.monaco-editor .view-line').nth(5).click();
   await workbench.goToLine(168);
@@ -62,4 +60,8 @@ async function receive(workbench) {
   await workbench.waitForFinding(/Server 1/);
   await eventually(() => workbench.isReadable('Unexpected exception', 1), Boolean, "the leader's line");
   await workbench.screenshot('share-correlated');
+  await workbench.press('Escape');
+
+  await workbench.clickTreeRow('Incidents', 'Incomplete');
+  await workbench.webview().getByText('These logs are anonymised').first().waitFor();
 }

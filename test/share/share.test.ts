@@ -112,6 +112,13 @@ describe('what goes into a zip', () => {
     assert.match(zip.summary, /the same finding\.\n.*\nLeft out: \d+ unknown lines/);
   });
 
+  it("masks the end of an address in a thread's shortened name", async () => {
+    const line =
+      '2026-03-02 10:02:01.000  INFO 7 --- [1.22.33:2181)] org.apache.zookeeper.ClientCnxn : Socket connection established';
+    const { text } = await shareFiles({ ...followerPauses, 'shop/app.log': `${line}\n`.repeat(3) });
+    assert.match(text, /--- \[\*{3}:2181\)\] /);
+  });
+
   it('has the command that a finding cites, lists it, and has no other', async () => {
     const commands = [sudo('08:30:00.000', 'cat /srv/payroll'), sudo('10:01:39.000', 'jcmd 77 GC.run')];
     const { text, summary } = await shareFiles({ ...followerPauses, ...syslog('zk-1', commands) });
@@ -181,4 +188,13 @@ describe('what goes into a zip', () => {
     const { out } = await runCli(['records', 'case.zip!/zk-3/quorum.pcap'], { cwd: zip.folder.path });
     assert.match(out, new RegExp(`^[^\\n]*10:01:45[^\\n]*${follower}[^\\n]*0x100000002[^\\n]*\\n$`));
   });
+});
+
+it('a zip with version 1 of the manifest still opens, with its finding and its cuts', async () => {
+  const { out } = await runCli(['incidents', 'test/stored/shared-1.zip']);
+  assert.match(
+    out,
+    /^Incomplete: These logs are anonymised\. Left out: .*unknown lines; \d+ other files\.$/m,
+  );
+  assert.match(out, /^#1 .* an ACL denied the client's request/m);
 });

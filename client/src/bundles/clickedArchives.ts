@@ -7,8 +7,8 @@ import { isArchive } from './archiveNames.ts';
 import type { BundleView } from './bundles.ts';
 
 /**
- * Replaces VS Code's notice about a binary file with the logs in it, if it is an archive of `log-lens collect`, or an
- * archive or a compressed log that has been read as logs.
+ * Replaces VS Code's notice about a binary file with the logs in it, if `log-lens collect` or `share` wrote it, or it
+ * is an archive or a compressed log that has been read as logs.
  *
  * Those can have any name. A custom editor for every `.tar.gz` would show in all projects, and compete with other
  * extensions. So the tabs are watched, and any other archive keeps its tab.
@@ -23,7 +23,7 @@ export function openClickedArchives(
   const open = async (uri: vscode.Uri): Promise<void> => {
     const params: BundleParams = { uri: uri.toString() };
     const isCollected =
-      GZIPPED_TAR.test(uri.path) && (await server.requestUnnoticed(bundleRequests.isCollected, params));
+      OWN_FORMATS.test(uri.path) && (await server.requestUnnoticed(bundleRequests.isCollected, params));
     let log = isCollected ? undefined : await server.requestIfRunning(bundleRequests.readLog, params);
     if (!(isCollected || log) || !shownTabOf(uri)) return;
     if (isArchive(uri.path)) {
@@ -56,7 +56,7 @@ export function openClickedArchives(
   return vscode.window.tabGroups.onDidChangeTabs(checkTabs);
 }
 
-const GZIPPED_TAR = /\.(?:tgz|tar\.gz)$/i;
+const OWN_FORMATS = /\.(?:tgz|tar\.gz|zip)$/i;
 
 function archiveIn({ input }: vscode.Tab): vscode.Uri | undefined {
   if (!(input instanceof vscode.TabInputText)) return undefined;

@@ -29,7 +29,9 @@ export async function shareLogs(
 
 async function askForTarget(began: number | undefined): Promise<vscode.Uri | undefined> {
   const name =
-    began === undefined ? 'shared-logs.zip' : `incident-${new Date(began).toISOString().slice(0, 10)}.zip`;
+    began === undefined
+      ? 'zookeeper-logs.zip'
+      : `zookeeper-incident-${new Date(began).toISOString().slice(0, 10)}.zip`;
   const folder = defaultFolder();
   const file = await vscode.window.showSaveDialog({
     title: t('Share Logs'),

@@ -161,7 +161,7 @@ export const requests = {
 export const bundleRequests = {
   /** Opens an archive, and includes its logs in later answers. */
   open: request<BundleParams, OpenedBundle>('logLens/bundle/open'),
-  /** Says whether `log-lens collect` wrote an archive, without opening it. */
+  /** Says whether `log-lens collect` or `share` wrote an archive, without opening it. */
   isCollected: request<BundleParams, boolean>('logLens/bundle/isCollected'),
   /** Returns the URI of a log that has been read from an archive or a compressed file, or else null. */
   readLog: request<BundleParams, string | null>('logLens/bundle/readLog'),

@@ -10,6 +10,8 @@ import type { Masker } from '../workspace/masker.ts';
 const JVM_ARGUMENTS = /(?<=CommandLine flags: |Command Line: |java_command: ).*/;
 /** The fingerprint of a user's or a host's key. */
 const FINGERPRINT = /(?<=\bSHA256:)[\w+/]{43}/g;
+/** Spring Boot cuts the start off a thread's name, such as `main-SendThread(10.1.2.3:2181)`. */
+const END_OF_ADDRESS = /(?<=\[)[\d.]{1,14}(?=:\d{4,5}\)\])/;
 /** The fields of a record in JSON that its reader uses, beside those in `log/fieldNames.ts`. */
 const OTHER_FIELDS = /(?:^|\.)(?:stream|myid|line_?number|(?:thrown|error|exception|cause)(?:\..*)?)$/i;
 
@@ -20,7 +22,8 @@ export function cleanLine(line: string, mask: Masker): string {
   if (json !== undefined) return mask(plain.slice(0, start)) + json;
   return mask(plain)
     .replace(JVM_ARGUMENTS, (all) => all.replaceAll(/\S+/g, knownArgument))
-    .replace(FINGERPRINT, MASK);
+    .replace(FINGERPRINT, MASK)
+    .replace(END_OF_ADDRESS, MASK);
 }
 
 /** Cleans each text of a record by itself. Undefined if it is not a record in JSON. */

@@ -5,6 +5,13 @@ import { formatCount } from '../protocol/units.ts';
 export const SHARE_MANIFEST_NAME = 'log-lens-share.json';
 export const SHARE_FORMAT = 'log-lens share';
 
+const FIRST_NAME_AT = 30;
+export const SHARED_START_BYTES = FIRST_NAME_AT + SHARE_MANIFEST_NAME.length;
+
+/** Whether the first file of a zip is the manifest. */
+export const beginsAsShared = (start: Buffer): boolean =>
+  start.toString('latin1', FIRST_NAME_AT, SHARED_START_BYTES) === SHARE_MANIFEST_NAME;
+
 /** Says what each kind of cut left out, from its count. */
 const CUT_TEXTS = {
   linesOutsidePeriod: (count) => t('{0} lines of server and GC logs that are far from the findings', count),

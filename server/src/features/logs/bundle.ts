@@ -19,10 +19,11 @@ import {
   type BundleLocation,
   bundleUri,
 } from '../../protocol/documentUris.ts';
-import { withFile } from '../../reading/source/byteSource.ts';
+import { bytesAt, type ByteSource, withFile } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
+import { beginsAsShared, SHARED_START_BYTES } from '../../zookeeper/shareManifest.ts';
 
 /** The maximum number of bytes in one response. */
 const MAX_BYTES = 4 << 20;
@@ -77,11 +78,13 @@ function currentServerLog(logs: readonly LogFile[]): LogFile | undefined {
     .sort((a, b) => isConsoleOutput(a) - isConsoleOutput(b) || nameOf(a).length - nameOf(b).length)[0];
 }
 
-/** Whether `log-lens collect` wrote an archive on disk. False if it cannot be read. */
+/** Whether `log-lens collect` or `share` wrote an archive on disk. False if it cannot be read. */
 export async function isCollectedBundle({ uri }: BundleParams, signal?: AbortSignal): Promise<boolean> {
   const path = localPath(uri);
   if (path === undefined) return false;
-  return withFile(path, (source) => isCollectedArchive(source, signal)).catch(() => false);
+  const isOurs = async (source: ByteSource): Promise<boolean> =>
+    beginsAsShared(await bytesAt(source, 0, SHARED_START_BYTES)) || isCollectedArchive(source, signal);
+  return withFile(path, isOurs).catch(() => false);
 }
 
 /** Returns a log of the workspace that is in an archive or a compressed file on disk, or null if there is none. */
