@@ -53,7 +53,7 @@ async function receive(workbench) {
   await workbench.waitForLanguageMode('ZooKeeper Log');
   await page.locator('.monaco-editor .view-line').nth(5).click();
   await workbench.goToLine(168);
-  assert.match(await workbench.hoverText(168, '0x201232892210000', /Counter/), /server 2/);
+  assert.match(await workbench.hoverText(168, '0x201232892210000', /counter/i), /myid\s+0x02\s+2 · zk-2/);
   await workbench.press('Escape');
   await workbench.goToLine(181);
   await workbench.press('Control+Alt+k');
