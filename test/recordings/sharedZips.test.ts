@@ -3,6 +3,8 @@ import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
+import { writeWeeks } from '../../scripts/bench/weeksLog.mjs';
 import { oneOf, randomInt, seeded } from '../log/random.ts';
 import { captureOf } from '../support/captureFile.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -20,6 +22,21 @@ describe('the zip of a recording gives the same findings', () => {
       assert.doesNotMatch(summary, /differ/);
       assert.deepEqual(await findingsIn(folder, 'case.zip'), await findingsIn(folder, 'logs'));
     });
+});
+
+it('the zip of large logs has the time around one incident, and says what was cut', async () => {
+  const folder = new LogFolder();
+  writeWeeks(folder.at('logs'), { size: 44e6 });
+  const { summary } = await shareFolder(folder, '--incident', '3');
+  assert.match(
+    summary,
+    /the same finding\.[^]*Left out: [\d,]{7,} lines of server and GC logs that are far from the findings\./,
+  );
+  const original = await findingsIn(folder, 'logs');
+  const received = await findingsIn(folder, 'case.zip');
+  assert.ok(received.length < original.length);
+  assert.ok(received.some((finding) => isDeepStrictEqual(finding, original[2])));
+  assert.ok(received.every((finding) => original.some((other) => isDeepStrictEqual(finding, other))));
 });
 
 /** The messages of ZooKeeper have some of these. */

@@ -142,7 +142,7 @@ async function sharedText(
   if (!first) return inMemory(attachment?.path, known, unknownCount);
   for (const dated of logs)
     await selectLines(dated, { periods, cited, activePeriods: activity, signal }, selection);
-  if (selection.count === 0) return undefined;
+  if (selection.count + selection.outsidePeriod === 0) return undefined;
   const file = first.log.sharedFile?.() ?? first.log;
   if (json !== undefined) return sharedDump(file, json, selection);
   const { lines, count } = await file.timeIndex({ signal });

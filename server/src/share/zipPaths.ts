@@ -1,4 +1,5 @@
 // Gives each file its path in the zip. An archive becomes a folder, so that nothing is packed twice.
+import { isAbsolute } from 'node:path';
 import { BUNDLE_MARK, ownerOf, withoutArchiveExtension } from '../files/archives/bundleName.ts';
 import { isGeneric } from '../files/genericFolder.ts';
 
@@ -7,7 +8,8 @@ import { isGeneric } from '../files/genericFolder.ts';
  * a host, because the folders above the logs are the sender's own.
  */
 export function relativeNames(paths: readonly string[], isHost: (name: string) => boolean): string[][] {
-  const all = paths.map(namesAlong);
+  // A text that is in no file has only a name.
+  const all = paths.filter((path) => isAbsolute(path)).map(namesAlong);
   const [first = []] = all;
   const differsAt = first.findIndex((name, at) =>
     all.some((names) => names[at] !== name || at === names.length - 1),
@@ -15,11 +17,15 @@ export function relativeNames(paths: readonly string[], isHost: (name: string) =
   const common = first.slice(0, Math.max(0, differsAt));
   const owner = common.findLastIndex((name) => !isGeneric(name));
   const depth = isHost(common[owner] ?? '') ? owner : common.length;
-  return all.map((names) => names.slice(depth));
+  return paths.map((path) => namesAlong(path).slice(isAbsolute(path) ? depth : 0));
 }
 
 function namesAlong(path: string): string[] {
-  const names = path.split(/[\\/]/).filter(Boolean);
+  // Windows could not extract a name with one of these characters.
+  const names = path
+    .replaceAll(/[:*?"<>|]/g, '_')
+    .split(/[\\/]/)
+    .filter(Boolean);
   return names.flatMap((name, at) => {
     if (!name.endsWith(BUNDLE_MARK)) return name;
     const folder = ownerOf(name) || withoutArchiveExtension(name.slice(0, -BUNDLE_MARK.length));
