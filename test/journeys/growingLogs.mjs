@@ -23,10 +23,16 @@ export async function replayInAllViews(open, folder, hasWorkspace) {
   await workbench.runCommand('New Editor Group Below');
   await workbench.runCommand('Show Timeline');
   await waitForTab('Timeline');
+  const timeline = await frameWith(page, '#stage');
   await workbench.runCommand('New Editor Group to the Right');
+  // VS Code gives the focus back to the timeline after the command.
+  await assertEventually(async () => {
+    await page.locator('.editor-group-container.empty').click();
+    await workbench.waitUntilStill();
+    assert.equal(await page.locator('.editor-group-container.empty.active').count(), 1);
+  });
   // Without a finding, this row opens the summary.
   await workbench.clickTreeRow('Incidents', 'Scope and caveats');
-  const timeline = await frameWith(page, '#stage');
   const summary = await frameWith(page, '#page');
   await workbench.runCommand('Focus First Editor Group');
   await waitForTab('All Logs');

@@ -111,7 +111,7 @@ async function checkJumpBelow(open, folder) {
   await workbench.goToLine(1477);
   await eventually(
     workbench.statusBarText,
-    (text) => text.includes('UTC · 17:50:29 +08:00'),
+    (text) => text.includes('UTC · 2026-12-25 17:50:29 +08:00'),
     'the time in the zone of the logs',
   );
 }
