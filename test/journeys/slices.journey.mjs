@@ -86,6 +86,8 @@ export default async (open) => {
     assert.equal(await numbers.count(), 0, 'no numbers that count from the start of the slice');
     const { line } = await workbench.cursorPosition();
     assert.ok(line < 20_000, `line ${line} of the slice`);
+    // After the context menu above, VS Code takes the mouse button for pressed, and shows no hover until a click.
+    await workbench.clickText(line, 'Creating');
     const hover = await workbench.hoverText(line, '06:49:59', /UTC/);
     assert.match(hover, /2023-10-25 06:49:59\.990/);
     await workbench.waitUntilStill();
