@@ -66,11 +66,9 @@ async function installServer(folder, release, report) {
   });
   reportStep('adding its dependencies');
   // On Node 26, the server's own version of yauzl hangs while it installs a .vsix.
-  await runNpm(
-    ['install', '--omit=dev', '--ignore-scripts', 'yauzl@^3.4.0'],
-    folder,
-    `the dependencies of VS Code server ${release.vscode}`,
-  );
+  const subject = `the dependencies of VS Code server ${release.vscode}`;
+  await runNpm(['pkg', 'delete', 'overrides.yauzl'], folder, subject);
+  await runNpm(['install', '--omit=dev', '--ignore-scripts', 'yauzl@^3.4.0'], folder, subject);
   const nodeModules = path.join(folder, 'node_modules');
   writeNativeStubs(nodeModules);
   removeUnneeded(nodeModules);

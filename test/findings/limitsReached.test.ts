@@ -71,7 +71,7 @@ describe('files that are not read in full', () => {
     const { logs, context } = await snapshotOf(new LogFolder(ensemble()));
     const snapshot = new Snapshot({ logs, isCut: true }, context);
     const note = 'A folder has too many files. Open its subfolders separately.';
-    assert.equal((await allLogs(snapshot, { filter: {} })).notes[0], note);
+    assert.equal((await allLogs(snapshot, { filter: {} })).notes[0], `Incomplete: ${note}`);
     assert.equal(textOf(await incidents(snapshot)), note);
   });
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { before, describe, it } from 'node:test';
-import { INITIAL, type IGrammar } from 'vscode-textmate';
+import textmate, { type IGrammar } from 'vscode-textmate';
 import { findSuperlinear } from '../support/steps.ts';
 import { CountedEngine } from './countedEngine.ts';
 import { engineCode, formats, grammarOf, type Format } from './grammars.ts';
@@ -171,7 +171,7 @@ for (const format of formats) {
           for (const [name, repeated] of Object.entries(repeatedTexts)) {
             const read = (length: number): void => {
               const line = lineOf(prefix, repeated, suffix, length);
-              const { tokens, stoppedEarly } = grammar.tokenizeLine(line, INITIAL);
+              const { tokens, stoppedEarly } = grammar.tokenizeLine(line, textmate.INITIAL);
               assert.equal(stoppedEarly, false);
               assert.ok(tokens.at(-1)!.endIndex >= line.length, `${name}: tokenised to its end`);
             };

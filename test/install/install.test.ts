@@ -76,6 +76,7 @@ describe('installing the package', () => {
       'dist/bz2.wasm',
       'dist/collect.sh',
       'dist/lz4.wasm',
+      'dist/package.json',
       'dist/snappy.wasm',
       'dist/xz.wasm',
       'dist/zstd.wasm',

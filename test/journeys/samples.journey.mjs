@@ -147,7 +147,7 @@ async function openBesideOwnLog(workbench) {
   await workbench.openFile(path.join(samplesFolder, 'recorded/incident/zk-4/zookeeper.log'));
   await page.locator('.notification-toast', { hasText: 'The sample was closed' }).waitFor();
   await page.locator('.tab', { hasText: 'checkout.log' }).waitFor({ state: 'hidden' });
-  const isOwnAnswer = (counts) => /^\d incident.*2026-12-25/.test(counts);
+  const isOwnAnswer = (counts) => /^\d incident.*2026-12-25 17:48 to 17:/.test(counts);
   const ownCounts = await eventually(workbench.incidentCounts, isOwnAnswer, 'the incidents of that log');
   await assertSampleStaysClosed(workbench, ownCounts);
 

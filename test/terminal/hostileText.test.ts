@@ -176,6 +176,7 @@ const REQUESTS_BY_DISPLAY: Readonly<
     ourRequests.showing,
     ourRequests.sliceState,
     ourRequests.recognise,
+    ourRequests.share,
     bundleRequests.open,
     bundleRequests.list,
   ],

@@ -55,7 +55,7 @@ describe('log-lens', { concurrency: 2 }, () => {
       const out = outputOfSuccess(await runCli([helpArgument]));
       assert.equal(
         out.match(/(?<=^ {2})\w+(?= [A-Z]{2})/gm)?.join(' '),
-        'incidents correlate session unusual merge report collect',
+        'incidents correlate session unusual merge report share collect',
       );
       assert.match(out, /^More commands: sessions, nodes, znodes, clocks, records, detect, mcp, lsp$/m);
       assert.match(out, /Exit codes: 0 success, 1 nothing found, 2 usage error/);

@@ -66,7 +66,8 @@ describe('a noted line', () => {
   });
 
   it('is in the report, masked and escaped, also if no log has it', async () => {
-    const lost = '<b>Why</b>\n[x](gone.log#L1)\n```\n<script> password=hunter2\n```\n';
+    const lost =
+      '<b>Why</b>\n[x](gone.log#L1)\n```\n2026-03-02 10:00:00,000 WARN <script> password=hunter2\n```\n';
     const folder = new LogFolder({ ...FILES, 'notes.md': `${ENTRY}\n${lost}` });
     await runCli(['report', '.', '--zone', 'UTC', '--output', 'report.html'], { cwd: folder.path });
     const html = readFileSync(folder.at('report.html'), 'utf8');

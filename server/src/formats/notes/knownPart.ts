@@ -43,6 +43,7 @@ const OUTPUTS = [
   /^(?:data(?:Log)?Dir ?= ?\/[\w./-]{1,300}|server\.\d{1,19} ?= ?[\w.:[\]-]{1,300}:\d{1,5}[\w.:;]{0,60})$/,
   /^(?:(?:ZooKeeper )?JMX enabled by default|Using config: \/|Starting zookeeper \.|Error contacting service\. )/,
   /^(?:This ZooKeeper instance is not currently serving|\w{4} is not executed because it is not in the whitelist)/,
+  /^(?:# |(?:Terminating|Aborting) due to )java\.lang\.\w{1,30}Error\b/,
   /^(?:Error: (?:Could not|JAVA_HOME|Exception thrown)|[\w ]{1,30}, exiting abnormally$)/,
   /^[^=]{1,300}: (?:Permission denied|No space left on device|Read-only file system|Operation not permitted)$/,
   /^(?:[a-z\d-]{1,63} +){1,2}\d{1,2}\/\d{1,2} +[A-Z][\w:/]{1,40} +\d{1,6}(?: \(\w{1,12} ago\))? +\w{1,12}$/,
