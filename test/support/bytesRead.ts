@@ -2,6 +2,9 @@ import { existsSync, readFileSync } from 'node:fs';
 
 const COUNTERS = '/proc/self/io';
 
+// A new thread would also read its compiled code.
+delete process.env['NODE_COMPILE_CACHE'];
+
 /** The reason to skip tests that count bytes, or false if they can run. */
 export const cannotCountBytes = existsSync(COUNTERS)
   ? false

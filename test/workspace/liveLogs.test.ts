@@ -17,7 +17,7 @@ import { LogReader } from '../../server/src/files/logReader.ts';
 import type { TimeIndex } from '../../server/src/reading/indexing/timeIndex.ts';
 import { seeded, randomInt } from '../log/random.ts';
 import { generateLog } from '../reading/generatedLog.ts';
-import { bundle, codeBytes } from '../support/bundles.ts';
+import { bundle } from '../support/bundles.ts';
 import { bytesRead, cannotCountBytes } from '../support/bytesRead.ts';
 import { zookeeperLine } from '../support/lines.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -332,7 +332,7 @@ describe('a log that changes while it is read', () => {
         await Promise.all(passes);
       });
       assert.ok(
-        read > text.length && read - codeBytes(bundle('indexer.js')) < text.length + 3 * MAX_REREAD_BYTES,
+        read > text.length && read < text.length + 3 * MAX_REREAD_BYTES,
         `${read} of ${text.length} bytes`,
       );
       await assertIndexIsFresh(catalogue, folder.uri('zookeeper.log'));

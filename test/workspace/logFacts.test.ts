@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { appendFileSync, renameSync, statSync } from 'node:fs';
+import { appendFileSync, readFileSync, renameSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, it } from 'node:test';
 import { LogCatalogue } from '../../server/src/files/catalogue.ts';
 import { isLog, type LogFile } from '../../server/src/files/logFile.ts';
@@ -8,7 +9,7 @@ import { type ScannedLog, scanLog } from '../../server/src/passes/scanLog.ts';
 import { textSource } from '../../server/src/reading/source/byteSource.ts';
 import { type LogFacts, factsInWholeLog } from '../../server/src/workspace/nodes/logFacts.ts';
 import { oneOf, seeded } from '../log/random.ts';
-import { bundle, codeBytes } from '../support/bundles.ts';
+import { bundle } from '../support/bundles.ts';
 import { bytesRead, cannotCountBytes } from '../support/bytesRead.ts';
 import { countedLog } from '../support/countedLog.ts';
 import { LogFolder } from '../support/logFolder.ts';
@@ -51,6 +52,15 @@ const logAt = async (uri: string, reader: LogReader): Promise<LogFile> => {
 /** Reads the facts without threads, from the first byte to the last. */
 const factsWithoutThreads = async (uri: string): Promise<LogFacts> =>
   factsInWholeLog(await logAt(uri, new LogReader()));
+
+/** The size in bytes of a bundle and of the shared chunks that it loads. */
+function codeBytes(entry: string): number {
+  const paths = new Set([entry]);
+  for (const path of paths)
+    for (const [name] of readFileSync(path, 'latin1').matchAll(/(?<=require\("\.\/)shared-\w+\.js/g))
+      paths.add(join(dirname(entry), name));
+  return [...paths].reduce((sum, path) => sum + statSync(path).size, 0);
+}
 
 describe('the server facts of a large log', () => {
   for (const lineEnd of ['\n', '\r\n'])
