@@ -68,7 +68,6 @@ export async function openWindow(
       /** The Playwright page, for actions that have no function here. */
       page,
       folder: workspaceFolder,
-      /** Whether this is the newest VS Code. */
 
       /**
        * @param {string} file absolute, or relative to the folder

@@ -1,3 +1,4 @@
+import { homedir } from 'node:os';
 import { t } from '#translate';
 import * as vscode from 'vscode';
 import {
@@ -102,6 +103,8 @@ async function askForFolder(): Promise<vscode.Uri | undefined> {
     (await vscode.window.showOpenDialog({
       title: t('Where to Create the Folder for the Logs'),
       openLabel: t('Collect'),
+      // VS Code would offer the open log's folder, where the new logs would mix with the old ones.
+      defaultUri: vscode.Uri.file(homedir()),
       canSelectFiles: false,
       canSelectFolders: true,
     })) ?? [];
