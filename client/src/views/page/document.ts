@@ -150,7 +150,8 @@ body { max-width: 70rem; margin: 0; padding: .6rem 1.2rem .3rem; font: var(--vsc
 nav { float: right; display: flex; gap: 1.1em; margin: .1rem 0 0 1.5em; color: var(--soft); }
 a:focus, summary:focus-visible { outline: 1px solid var(--vscode-focusBorder); outline-offset: 1px; }
 a { text-decoration: none; } a:hover { text-decoration: underline; } nav span a { padding: 0 .3em; }
-h1 { margin: 0 0 .6rem; font-size: 1.35em; } h2 { margin: 1.1rem 0 .2rem; font-size: 1.05em; } h3 { margin-top: .9rem; font-size: 1em; }
+h1 { display: flow-root; min-width: min(100%, 18em); margin: 0 0 .6rem; font-size: 1.35em; }
+h2 { margin: 1.1rem 0 .2rem; font-size: 1.05em; } h3 { margin-top: .9rem; font-size: 1em; }
 p { margin: .4rem 0; } figure { margin: .7rem 0 0; } table { font-size: 1em; } th, td { padding-block: .15rem; }
 code { padding: 0; background: none; color: inherit; font: .95em/1.45 var(--vscode-editor-font-family); }
 pre { display: flex; gap: 1em; justify-content: space-between; background: var(--vscode-textCodeBlock-background); }
@@ -163,6 +164,7 @@ pre a { font-family: var(--vscode-font-family); white-space: nowrap; }
 .story p { display: -webkit-box; -webkit-box-orient: vertical; -webkit-line-clamp: 2; overflow: hidden; }
 .story tr:not(:has(a)) p { display: block; } .story code { font-size: .88em; } tr { scroll-margin: .5rem; }
 #renew { position: fixed; right: 0; bottom: 0; padding: .2em .8em; border: 1px solid var(--line); background: var(--page); } #renew:empty { display: none; }
+@media (min-width: 40rem) { .story .place { max-width: 15rem; } }
 html { scrollbar-gutter: stable; }
 a.place, a.place code { color: var(--vscode-textLink-foreground); }
 `;
