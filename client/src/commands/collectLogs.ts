@@ -1,4 +1,3 @@
-import { homedir } from 'node:os';
 import { t } from '#translate';
 import * as vscode from 'vscode';
 import {
@@ -99,12 +98,13 @@ const askForRange = (): Thenable<string | undefined> =>
 
 /** Returns a new folder in the one that the user chooses. */
 async function askForFolder(): Promise<vscode.Uri | undefined> {
+  const open = vscode.workspace.workspaceFolders?.[0];
   const [parent] =
     (await vscode.window.showOpenDialog({
       title: t('Where to Create the Folder for the Logs'),
       openLabel: t('Collect'),
       // VS Code would offer the open log's folder, where the new logs would mix with the old ones.
-      defaultUri: vscode.Uri.file(homedir()),
+      ...(open && { defaultUri: vscode.Uri.joinPath(open.uri, '..') }),
       canSelectFiles: false,
       canSelectFolders: true,
     })) ?? [];
