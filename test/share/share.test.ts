@@ -43,6 +43,15 @@ describe('log-lens share', () => {
     }
   });
 
+  it('tells the recipient that an error without a time has that of the zip', async () => {
+    const { folder } = await shareFiles({
+      'zk-1/zookeeper.out':
+        'Error: Could not find or load main class org.apache.zookeeper.server.quorum.QuorumPeerMain\n',
+    });
+    const { out } = await runCli(['incidents', 'case.zip'], { cwd: folder.path });
+    assert.match(out.replaceAll(/\s+/g, ' '), /The time shown is that of the file, or of its archive\./);
+  });
+
   it('overwrites neither a zip nor an earlier list of names', async () => {
     const folder = new LogFolder({
       ...inFolder('logs', followerPauses),

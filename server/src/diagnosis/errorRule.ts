@@ -152,7 +152,10 @@ export async function consoleProblems(
       sentences: [
         serverSentence(name, texts.verbPhrase),
         describeError(line.text),
-        !loopStart && loggedAt === undefined && isInFile(line) && t('The time shown is that of the file.'),
+        !loopStart &&
+          loggedAt === undefined &&
+          isInFile(line) &&
+          t('The time shown is that of the file, or of its archive.'),
       ],
       from: instant(Math.min(at, loopStart ?? at)),
       to: at,
