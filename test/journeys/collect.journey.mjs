@@ -48,6 +48,7 @@ export default async (open) => {
     await workbench.press('Enter');
     await waitForMessage('How far back?');
     await collectAndOpen(workbench, folder);
+    await collectAgain(workbench, folder);
   } finally {
     removeRunFolder(folder);
   }
@@ -76,12 +77,7 @@ async function collectAndOpen(workbench, folder) {
   const { page } = workbench;
   const waitForOutput = (hasText) => page.locator('.xterm-rows', { hasText }).waitFor();
   await workbench.press('Enter');
-  const input = page.locator('.quick-input-widget:visible input:visible').first();
-  await eventually(
-    () => input.inputValue(),
-    (value) => value === `${folder}/`,
-    'the folder dialog',
-  );
+  await waitForFolderDialog(page, folder);
   await page.getByRole('button', { name: 'Collect', exact: true }).click();
   await waitForOutput('Continue connecting?');
   await page.keyboard.type('yes\n');
@@ -95,4 +91,26 @@ async function collectAndOpen(workbench, folder) {
   await workbench.screenshot('collect-opened');
   await workbench.clickTreeRow('Incidents', 'Incomplete');
   await workbench.webview().getByText('typo.invalid: Nothing could be collected').waitFor();
+}
+
+/** The next collection is offered a place beside the open one, and not in it. */
+async function collectAgain(workbench, folder) {
+  const { page } = workbench;
+  await workbench.runCommand('Collect Logs…');
+  await workbench.choosePickItem('Hosts');
+  await page.locator('.quick-input-message:visible', { hasText: 'Name every ZooKeeper host' }).waitFor();
+  await workbench.fillInput('zk-5.invalid');
+  await workbench.press('Enter');
+  await page.locator('.quick-input-message:visible', { hasText: 'How far back?' }).waitFor();
+  await workbench.press('Enter');
+  await waitForFolderDialog(page, folder);
+}
+
+function waitForFolderDialog(page, folder) {
+  const input = page.locator('.quick-input-widget:visible input:visible').first();
+  return eventually(
+    () => input.inputValue(),
+    (value) => value === `${folder}/`,
+    'the folder dialog',
+  );
 }

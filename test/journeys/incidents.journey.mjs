@@ -59,6 +59,22 @@ export default async (open) => {
   await assertInView(incidentPage.locator('h2:text-is("What to do") + table'), 'the whole advice');
   await workbench.screenshot('incident-page');
 
+  // The page is as narrow as beside the chat pane.
+  await page.setViewportSize({ width: 1066, height: 768 });
+  const linesOf = (element) =>
+    element.evaluate((node) => {
+      const range = node.ownerDocument.createRange();
+      range.selectNodeContents(node);
+      return new Set([...range.getClientRects()].map(({ bottom }) => Math.round(bottom))).size;
+    });
+  await eventually(
+    () => incidentPage.locator('body').evaluate((body) => body.clientWidth),
+    (width) => width < 740,
+    'the narrow page',
+  );
+  assert.equal(await linesOf(incidentPage.locator('h1')), 1, 'the headline stays whole');
+  await page.setViewportSize({ width: 1366, height: 768 });
+
   // The button above the list saves all incidents, although one has the focus.
   await page.getByRole('button', { name: 'Save Report…' }).click();
   await eventually(
