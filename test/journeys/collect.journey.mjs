@@ -23,11 +23,11 @@ cat "$HOME/$2.tgz"
 export default async (open) => {
   const folder = createRunFolder();
   try {
+    const editor = { extension: await packagedExtension(), env: createHosts(folder) };
     const workbench = await open({
-      extension: await packagedExtension(),
+      ...editor,
       folder,
       hasWorkspace: false,
-      env: createHosts(folder),
       settings: {
         'terminal.integrated.gpuAcceleration': 'off',
         'terminal.integrated.env.linux': { KUBECONFIG: 'from-settings' },
@@ -48,7 +48,10 @@ export default async (open) => {
     await workbench.press('Enter');
     await waitForMessage('How far back?');
     await collectAndOpen(workbench, folder);
-    await collectAgain(workbench, folder);
+
+    const earlier = path.join(folder, 'cases/earlier');
+    fs.cpSync(path.join(projectRoot, 'samples/recorded/incident'), earlier, { recursive: true });
+    await collectBeside(await open({ ...editor, folder: earlier }));
   } finally {
     removeRunFolder(folder);
   }
@@ -93,9 +96,11 @@ async function collectAndOpen(workbench, folder) {
   await workbench.webview().getByText('typo.invalid: Nothing could be collected').waitFor();
 }
 
-/** The next collection is offered a place beside the open one, and not in it. */
-async function collectAgain(workbench, folder) {
-  const { page } = workbench;
+/** New logs are offered a place beside the open folder, and not in it. */
+async function collectBeside(workbench) {
+  const { page, folder } = workbench;
+  await workbench.chooseFile(path.join(folder, 'zk-5/zookeeper.log'));
+  await workbench.waitForLanguageMode('ZooKeeper Log');
   await workbench.runCommand('Collect Logs…');
   await workbench.choosePickItem('Hosts');
   await page.locator('.quick-input-message:visible', { hasText: 'Name every ZooKeeper host' }).waitFor();
@@ -103,7 +108,7 @@ async function collectAgain(workbench, folder) {
   await workbench.press('Enter');
   await page.locator('.quick-input-message:visible', { hasText: 'How far back?' }).waitFor();
   await workbench.press('Enter');
-  await waitForFolderDialog(page, folder);
+  await waitForFolderDialog(page, path.dirname(folder));
 }
 
 function waitForFolderDialog(page, folder) {
