@@ -143,6 +143,7 @@ export class PickPreviews {
 
   /** Closes the previews, and puts the other logs back. */
   async cancel(): Promise<void> {
+    this.#services.lineUp.stopWaiting();
     await this.#closePreviews();
     await this.#services.lineUp.cancel(this.#visit.wayBack.places);
     await this.#moveGroupBack();

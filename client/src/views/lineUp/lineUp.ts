@@ -192,6 +192,11 @@ export class LineUp implements vscode.Disposable {
     });
   }
 
+  /** Leaves hidden tabs where they are, as the user may show one while the previews are still closing. */
+  stopWaiting(): void {
+    this.#waiting.clear();
+  }
+
   /** Puts the logs back after the pick was dismissed, except those that the user has gone on working in. */
   async cancel(places: Places): Promise<void> {
     await this.#queue;
