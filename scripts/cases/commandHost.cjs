@@ -28,6 +28,7 @@ function run({ args, cwd, zone, stdin = new Uint8Array() }) {
       stdout: String(Buffer.concat(chunks.stdout)),
       stderr: String(Buffer.concat(chunks.stderr)),
       exitCode: process.exitCode ?? 0,
+      processBytes: process.memoryUsage.rss(),
     });
   });
   delete require.cache[cli];

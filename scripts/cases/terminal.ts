@@ -16,10 +16,10 @@ export interface Output {
 }
 
 /**
- * A command frees nothing when it ends, so its process is replaced after this many. A new process takes as long
- * as 30 commands to compile the product.
+ * A command does not free everything when it ends, so its process is replaced at this size. A new process takes as
+ * long as 30 commands to compile the product.
  */
-const COMMANDS_PER_PROCESS = 120;
+const MAX_PROCESS_BYTES = 1.5e9;
 /** Fewer GCs save time on small cases. */
 export const V8_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
 const TIMEOUT_MS = 300_000;
@@ -28,14 +28,12 @@ const TIMEOUT_MS = 300_000;
 export class Terminal {
   readonly dist: string;
   #host: ChildProcess | undefined;
-  #count = 0;
 
   constructor(dist: string) {
     this.dist = dist;
   }
 
   async run(command: Command): Promise<Output> {
-    if (++this.#count % COMMANDS_PER_PROCESS === 0) this.close();
     const host = (this.#host ??= fork(
       join(import.meta.dirname, 'commandHost.cjs'),
       [join(this.dist, 'cli.js')],
@@ -48,18 +46,22 @@ export class Terminal {
     ));
     const timer = setTimeout(() => host.kill(), TIMEOUT_MS);
     try {
-      return await new Promise<Output>((resolve, reject) => {
-        let errors = '';
-        host.stderr?.on('data', (chunk: Buffer) => (errors += String(chunk)));
-        host.once('message', resolve);
-        host.once('close', () => {
-          this.#host = undefined;
-          reject(
-            new Error(`log-lens ${command.args.join(' ')} crashed or timed out. ${errors.slice(-2000)}`),
-          );
-        });
-        host.send(command);
-      });
+      const { processBytes, ...output } = await new Promise<Output & { processBytes: number }>(
+        (resolve, reject) => {
+          let errors = '';
+          host.stderr?.on('data', (chunk: Buffer) => (errors += String(chunk)));
+          host.once('message', resolve);
+          host.once('close', () => {
+            this.#host = undefined;
+            reject(
+              new Error(`log-lens ${command.args.join(' ')} crashed or timed out. ${errors.slice(-2000)}`),
+            );
+          });
+          host.send(command);
+        },
+      );
+      if (processBytes > MAX_PROCESS_BYTES) this.close();
+      return output;
     } finally {
       clearTimeout(timer);
       host.removeAllListeners('close').stderr?.removeAllListeners('data');
