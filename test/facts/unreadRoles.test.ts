@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { clusterOfRoles } from '../../server/src/facts/readCluster.ts';
 import { clusterTimeline } from '../../server/src/facts/state/history/clusterTimeline.ts';
-import { historyOf } from '../../server/src/facts/state/history/history.ts';
+import { historyOfRoles } from '../../server/src/facts/state/history/history.ts';
 import { follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { createWorkspace } from '../support/workspace.ts';
@@ -32,7 +32,7 @@ it('the quorum is not reported as lost if only the middle of the leader’s log 
   const ensemble = await (await createWorkspace(folder).snapshot(undefined)).ensemble();
   assert.equal(ensemble.partlyReadLogs.length, 1);
   assert.deepEqual(
-    clusterTimeline(historyOf(clusterOfRoles(ensemble))).map(({ state }) => state),
+    clusterTimeline(historyOfRoles(clusterOfRoles(ensemble))).map(({ state }) => state),
     ['no-leader', 'led'],
   );
 });

@@ -6,7 +6,8 @@ import { containerOfClient } from '../facts/containers/otherContainers.ts';
 import { formatServerList } from '../facts/names.ts';
 import { isQuorum, isQuorumWithout } from '../facts/quorum.ts';
 import { type Installation, installationOf, installationWithoutLog } from '../facts/setup/installation.ts';
-import { finalStateOf } from '../facts/state/history/history.ts';
+import type { History } from '../facts/state/history/history.ts';
+import { historyOf } from '../facts/state/history/historyOf.ts';
 import { type DataState, dataStateOf } from '../facts/storage/dataStates.ts';
 import { cached } from '../log/cached.ts';
 import { type Distribution, distributionOf } from './distributions.ts';
@@ -42,13 +43,14 @@ export type Targets = readonly Server[] | 'all';
 
 const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => {
   const metrics = await serverMetrics(cluster);
+  const history = await historyOf(cluster);
   const members: DeployedServer[] = [];
   for (const server of cluster.members) {
     if (members.some((member) => isSameServer(member.server, server))) continue;
     members.push({
       ...(await installationOf(server, cluster)),
       server,
-      state: stateOf(server, cluster),
+      state: stateOf(server, history),
       data: await dataStateOf(server, cluster),
       metrics: metrics.find((entry) => isSameServer(entry.server, server)),
     });
@@ -58,9 +60,9 @@ const membersOf = cached(async (cluster: Cluster): Promise<DeployedServer[]> => 
 
 const isSameServer = (a: Server, b: Server): boolean => a.node === b.node;
 
-function stateOf(server: Server, cluster: Cluster): ServerState {
+function stateOf(server: Server, history: History): ServerState {
   if (finalExitCodeOf(server) !== undefined) return 'out';
-  const { serving, period, absence } = finalStateOf(server, cluster) ?? {};
+  const { serving, period, absence } = history.finalStateOf(server) ?? {};
   if (serving === 'yes') return period?.role === 'leading' ? 'leader' : 'up';
   return serving === 'no' || absence?.to === Infinity ? 'out' : 'unknown';
 }

@@ -2,7 +2,10 @@ import { isMisdated } from '../facts/clocks/doubtfulLines.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { messagesOf } from '../facts/messages/messages.ts';
 import type { Disruption } from '../facts/sessions/disruption.ts';
+import type { DatedOutage } from '../facts/state/history/buildHistory.ts';
 import { faultOf } from '../facts/state/history/faults.ts';
+import type { History } from '../facts/state/history/history.ts';
+import { historyOf } from '../facts/state/history/historyOf.ts';
 import { failedStarts, failsToStartNow } from '../facts/state/outages/failedStarts.ts';
 import { NEAR_MS, onsetOf } from '../facts/state/outages/failures.ts';
 import type { JoinWait } from '../facts/state/outages/joining.ts';
@@ -132,7 +135,8 @@ async function findListenerFailures(
 }
 
 /** Finds out why a server became unavailable and, if that lasted long, why it did not rejoin. */
-export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Promise<DiagnosedOutage> {
+export async function diagnoseOutage({ outage }: DatedOutage, history: History): Promise<DiagnosedOutage> {
+  const { cluster } = history;
   const findings = await askRules(
     cluster,
     (rule) => rule.whyDown?.(outage, cluster),
@@ -153,7 +157,7 @@ export async function diagnoseOutage(outage: ServerOutage, cluster: Cluster): Pr
     ...(await faultOf(outage, cluster)),
     cause,
     ...(joinFailure && { joinFailure }),
-    ...(joinFailure?.isSymptom && isStuck(outage, cluster) && { isStuck: true }),
+    ...(joinFailure?.isSymptom && isStuck(outage, history) && { isStuck: true }),
     alsoSeen: [...others, ...otherJoinFailures].filter(isProvenCause),
     isOwnFault: !cause.isEffect,
   });
@@ -235,8 +239,9 @@ export async function diagnoseDisruption(
   // The line that shows a bug may come just before the first failure.
   const span = { from: shift(disruption.from, -NEAR_MS), to: disruption.to };
   const bugScope = { cluster, servers: [], clients: disruption.client ? [disruption.client] : [], span };
+  const history = await historyOf(cluster);
   const ask = async (rule: Rule): Promise<SessionFinding | undefined> => {
-    const finding = await rule.whyDisrupted?.(disruption, cluster);
+    const finding = await rule.whyDisrupted?.(disruption, cluster, history);
     // What makes a cause likely is how the times of several lines fit.
     return finding?.certainty === 'likely' && isMisdated(disruption, cluster)
       ? { ...finding, certainty: 'possible' }

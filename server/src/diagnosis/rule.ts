@@ -3,6 +3,7 @@ import type { Cluster, Server, ServerPause } from '../facts/cluster.ts';
 import type { Evidence } from '../facts/evidence.ts';
 import type { Sides } from '../facts/links/sides.ts';
 import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
+import type { History } from '../facts/state/history/history.ts';
 import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import type { Instant, Interval } from '../log/instant.ts';
 import type { CauseCategory, Certainty, IncidentCause, LineLocation } from '../protocol/incidents.ts';
@@ -69,7 +70,7 @@ export interface Rule extends RuleTraits {
   /** Which fault explains a series of restarts that would otherwise look planned? */
   whyRestarted?(stops: readonly DiagnosedOutage[], cluster: Cluster): RuleResult<OutageFinding>;
   /** Why was one session disrupted? */
-  whyDisrupted?(disruption: Disruption, cluster: Cluster): RuleResult<SessionFinding>;
+  whyDisrupted?(disruption: Disruption, cluster: Cluster, history: History): RuleResult<SessionFinding>;
   /** What is wrong although no server lost its role? */
   problems?(cluster: Cluster): Promise<ProblemFinding[]> | ProblemFinding[];
 }

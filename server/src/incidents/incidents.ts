@@ -4,15 +4,13 @@ import { inKubernetes } from '../diagnosis/inKubernetes.ts';
 import type { DiagnosedOutage } from '../diagnosis/rule.ts';
 import type { Cluster } from '../facts/cluster.ts';
 import { withoutCutEdges } from '../facts/cutExports.ts';
-import { noteGaps } from '../facts/gaps/noteGaps.ts';
 import { enclosingSpan, type Omission } from '../facts/omissions.ts';
 import { readCluster, clusterOfRoles } from '../facts/readCluster.ts';
 import { buildHistory, type BuiltHistory } from '../facts/state/history/buildHistory.ts';
-import { type History, historyOf } from '../facts/state/history/history.ts';
-import { findAllOutages } from '../facts/state/outages/allOutages.ts';
+import { type History, historyOfRoles } from '../facts/state/history/history.ts';
+import { historyOf, selectOutages, stateOf, WHOLE_TIME } from '../facts/state/history/historyOf.ts';
 import { isWait } from '../facts/state/outages/joining.ts';
 import { leaderOutageOf } from '../facts/state/outages/lostConnections.ts';
-import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { withStaticMembership } from '../facts/state/roles/staticMembership.ts';
 import { hasTransactions, writerBefore } from '../facts/storage/writes.ts';
 import { cachedAsync } from '../log/cached.ts';
@@ -55,9 +53,6 @@ export interface ClusterIncidents {
   within(span: Partial<Span>): Promise<ClusterIncidents>;
 }
 
-/** The limit on outages that are diagnosed. An unstable cluster has thousands. */
-const MAX_OUTAGES = 2_000;
-
 /** A finished or running analysis, with the ensemble that it is based on. */
 interface IncidentSearch {
   readonly ensemble: Ensemble;
@@ -96,11 +91,11 @@ export async function findIncidents(
 /** Finds the history of a snapshot. While large logs are being read, it has only the roles known so far. */
 export async function findHistory(snapshot: Snapshot, { signal }: TaskControl): Promise<History> {
   const known = await snapshot.ensemble(signal);
-  if (known.partlyReadLogs.length > 0) return historyOf(clusterOfRoles(known));
+  if (known.partlyReadLogs.length > 0) return historyOfRoles(clusterOfRoles(known));
   await readServerLogs(snapshot);
-  const { latest } = await stateOf(await snapshot.ensemble(signal), snapshot);
+  const history = await historyOf(await clusterToDiagnose(await snapshot.ensemble(signal), snapshot));
   signal?.throwIfAborted();
-  return latest.history;
+  return history;
 }
 
 /** Returns the incidents of a snapshot if they have been found already. */
@@ -109,24 +104,18 @@ export const incidentsIfReady = (snapshot: Snapshot): ClusterIncidents | undefin
 
 /** Builds the servers and their roles, which {@link findIncidents} goes on to diagnose. */
 export const clusterToDiagnose = cachedAsync(
-  async (ensemble: Ensemble, snapshot: Snapshot): Promise<Cluster> =>
-    withStaticMembership(await readCluster(ensemble, await snapshot.datedLogs(), snapshot)),
+  async (ensemble: Ensemble, snapshot: Snapshot): Promise<Cluster> => {
+    const cluster = await withStaticMembership(
+      await readCluster(ensemble, await snapshot.datedLogs(), snapshot),
+    );
+    for (const note of await skippedFileNotes(snapshot)) cluster.omissions.add(note);
+    return cluster;
+  },
 );
 
-const WHOLE_TIME: Span = { from: -Infinity, to: Infinity };
-
-/** Finds all outages and builds the history, for which no rule is asked. */
-const stateOf = cachedAsync(async (ensemble: Ensemble, snapshot: Snapshot) => {
-  const cluster = await clusterToDiagnose(ensemble, snapshot);
-  for (const note of await skippedFileNotes(snapshot)) cluster.omissions.add(note);
-  const { outages, notes } = await findAllOutages(cluster);
-  await noteGaps(cluster, outages);
-  const latest = await buildHistory(selectOutages(WHOLE_TIME, outages).selected, outages, cluster);
-  return { cluster, outages, notes, latest };
-});
-
 async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<ClusterIncidents> {
-  const { cluster, outages, notes, latest } = await stateOf(ensemble, snapshot);
+  const cluster = await clusterToDiagnose(ensemble, snapshot);
+  const { outages, notes, latest } = await stateOf(cluster);
   /** The cached result for the most recently requested span. */
   let lastSpanResult: { readonly key: string; readonly result: Promise<ClusterIncidents> } | undefined;
   const analyseSpan = async (requestedSpan: Span): Promise<ClusterIncidents> => {
@@ -159,28 +148,6 @@ async function analyseSnapshot(snapshot: Snapshot, ensemble: Ensemble): Promise<
   return unrestricted;
 }
 
-/** Outages this close to a span may belong to an incident inside it. */
-const OUTAGE_MARGIN_MS = 300_000;
-
-/**
- * Chooses the outages to analyse for a span. `count` is the number in the span, and `omitted` are the oldest
- * of them, beyond the limit. Waits to join do not count, because diagnosis may yet dismiss them.
- */
-function selectOutages(
-  requestedSpan: Span,
-  allOutages: readonly ServerOutage[],
-): { selected: ServerOutage[]; omitted: ServerOutage[]; count: number } {
-  const near = (marginMs: number): ServerOutage[] =>
-    allOutages.filter(
-      ({ from, to }) => to >= requestedSpan.from - marginMs && from <= requestedSpan.to + marginMs,
-    );
-  const inside = near(0).filter((outage) => !isWait(outage));
-  const omitted = inside.slice(0, -MAX_OUTAGES);
-  const selected =
-    omitted.length > 0 ? [...inside.slice(-MAX_OUTAGES), ...near(0).filter(isWait)] : near(OUTAGE_MARGIN_MS);
-  return { selected, omitted, count: inside.length };
-}
-
 /** Diagnoses and groups the outages that a history has dated. */
 async function analyse(
   { history, outages }: BuiltHistory,
@@ -189,14 +156,16 @@ async function analyse(
   const yielder = new Yielder();
   const diagnosed: DiagnosedOutage[] = [];
   for (const { outage, stoppedAt } of outages) {
-    const result = await (isWait(outage) ? diagnoseWait(outage, cluster) : diagnoseOutage(outage, cluster));
+    const result = await (isWait(outage)
+      ? diagnoseWait(outage, cluster)
+      : diagnoseOutage({ outage, stoppedAt }, history));
     if (result) diagnosed.push({ ...result, stoppedAt });
   }
   diagnosed.reverse();
   const lostRoles = diagnosed.filter((outage) => !isWait(outage));
   const joined = joinToCauses(groupOutages(lostRoles, cluster), diagnosed.filter(isWait), cluster);
   const allGroups = await mapConcurrently(joined.groups, 1, async (group) =>
-    withSuspectedLeader(await withSharedCause(group, cluster), cluster),
+    withSuspectedLeader(await withSharedCause(group, cluster), history),
   );
   allGroups.sort((a, b) => a.from - b.from);
   const { groups, waits } = withoutRepeats(allGroups, joined.waits);
@@ -227,13 +196,15 @@ async function withSharedCause(group: OutageGroup, cluster: Cluster): Promise<Ou
  * Suspects the leader if an excerpt shows half of the voters losing it at once. Learners with a fault of
  * their own do not count.
  */
-async function withSuspectedLeader(group: OutageGroup, cluster: Cluster): Promise<OutageGroup> {
+async function withSuspectedLeader(group: OutageGroup, history: History): Promise<OutageGroup> {
+  const { cluster } = history;
   const dropouts = group.outages[0]?.dropouts;
   const unexplained = group.outages.filter(({ isOwnFault }) => !isOwnFault).length;
   // `joinToCauses` has found the leader, or the cause.
   if (group.outages.some((outage) => outage.dropouts !== dropouts)) return group;
   if (!dropouts || unexplained < 2 || unexplained * 2 < cluster.size) return group;
-  const suspectedLeader = await diagnoseOutage(leaderOutageOf(dropouts, cluster), cluster);
+  const outage = leaderOutageOf(dropouts, cluster);
+  const suspectedLeader = await diagnoseOutage({ outage, stoppedAt: outage.from }, history);
   return { ...group, from: instant(Math.min(group.from, suspectedLeader.from)), suspectedLeader };
 }
 

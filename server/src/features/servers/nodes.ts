@@ -4,7 +4,7 @@ import { serverName } from '../../facts/names.ts';
 import { splitGcLogsByProcess } from '../../facts/pauses/otherProcesses.ts';
 import { readPauseLengths, statisticsOf } from '../../facts/pauses/pauseStatistics.ts';
 import { clusterOfRoles } from '../../facts/readCluster.ts';
-import { type History, historyOf, outagesIn } from '../../facts/state/history/history.ts';
+import { type History, historyOfRoles, outagesIn } from '../../facts/state/history/history.ts';
 import { type ServerOutage, peerReportOf } from '../../facts/state/outages/outages.ts';
 import { isGap, lastPeriod, periodBegunBy } from '../../facts/state/roles/periods.ts';
 import { isAlwaysStandalone } from '../../facts/state/roles/quietStandalone.ts';
@@ -49,7 +49,7 @@ export async function nodes(snapshot: Snapshot, signal?: AbortSignal): Promise<N
     ({ name, myid }) => all.length > 1 && myid === undefined && isPlaceholder(name, logs),
   );
   return {
-    cluster: parts[0]?.cluster ?? clusterHistory(historyOf(clusterOfRoles(ensemble))),
+    cluster: parts[0]?.cluster ?? clusterHistory(historyOfRoles(clusterOfRoles(ensemble))),
     ...(parts.length > 1 && { ensembles: parts.map(({ name = '', cluster }) => ({ name, cluster })) }),
     nodes: all.filter((node) => !anonymous.includes(node)),
     others: [

@@ -4,7 +4,7 @@ import { type Cluster, isAnonymous, type Server, type ServerPause } from '../../
 import { Omissions } from '../../facts/omissions.ts';
 import { serverPausesIn } from '../../facts/pauses/serverPauses.ts';
 import { clientsOf } from '../../facts/sessions/clientLogs.ts';
-import { type History, historyOf, outagesIn } from '../../facts/state/history/history.ts';
+import { type History, historyOfRoles, outagesIn } from '../../facts/state/history/history.ts';
 import { leadershipFollowedIn } from '../../facts/state/roles/leaders.ts';
 import { findPauses } from '../../files/findPauses.ts';
 import { readOnce } from '../../files/passResults.ts';
@@ -98,7 +98,7 @@ export async function provisionalTimeline(
   const cluster = await clusterToDiagnose(await snapshot.ensemble(control.signal), snapshot);
   const { span } = cluster;
   if (!span) return null;
-  const history = historyOf(cluster);
+  const history = historyOfRoles(cluster);
   return {
     ...frameOf(fullSnapshot, snapshot, cluster, span),
     incidents: [],

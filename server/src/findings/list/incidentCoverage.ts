@@ -8,7 +8,7 @@ import { longestOf } from '../../facts/pauses/pauseSeries.ts';
 import { clientsWithoutServerLogs } from '../../facts/sessions/clientLogs.ts';
 import { countEffectiveExpiries, isExpiryCountPartial } from '../../facts/sessions/expiries.ts';
 import { quietServersOf } from '../../facts/setup/quietServers.ts';
-import { finalStateOf, isStray } from '../../facts/state/history/history.ts';
+import { type History, isStray, type Phase } from '../../facts/state/history/history.ts';
 import { instant, type Interval, type Span } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { formatDuration } from '../../protocol/spans.ts';
@@ -31,10 +31,11 @@ interface AnswerCounts {
 
 /** Says which servers and times an answer covers, and what the logs cannot show. */
 export async function coverageNotes(
-  cluster: Cluster,
+  history: History,
   counts: AnswerCounts,
   requestedSpan: Span,
 ): Promise<string[]> {
+  const { cluster } = history;
   const count = counts.incidents;
   const { servers, span } = cluster;
   if (count + counts.problems === 0 && (await hasUnexplainedLines(cluster)))
@@ -52,7 +53,7 @@ export async function coverageNotes(
   }
   const notes = [...missingLogNotes(cluster), ...excerptNotes(cluster)];
   const withCompleteLogs = servers.filter(({ coverage }) => coverage === 'complete');
-  if (count > 0) return [...notes, ...earlyEndNotes(cluster, Math.min(span.to, requestedSpan.to))];
+  if (count > 0) return [...notes, ...earlyEndNotes(history, Math.min(span.to, requestedSpan.to))];
   if (withCompleteLogs.length === 0 || withCompleteLogs.length < servers.length) return notes;
   const unproven = servers.filter(
     ({ periods }) =>
@@ -68,7 +69,7 @@ export async function coverageNotes(
         : t('The logs do not show whether {0} ever became available.', formatServerList(unproven)),
     ];
   if (counts.isTerse && counts.problems > 0) return notes;
-  return [...notes, ...allClearNotes(cluster, span, requestedSpan, counts)];
+  return [...notes, ...allClearNotes(history, span, requestedSpan, counts)];
 }
 
 /** Says when the server logs end or begin, if none reaches into the requested time. */
@@ -97,10 +98,11 @@ async function longestPauseNotes(cluster: Cluster): Promise<string[]> {
 }
 
 /** Names the servers that vanish without an outage. They may hang, or their logs were collected earlier. */
-function earlyEndNotes(cluster: Cluster, end: number): string[] {
+function earlyEndNotes(history: History, end: number): string[] {
+  const { cluster } = history;
   const vanished = cluster.servers.filter((server) => {
     if ((server.quietUntil ?? end) + server.timeoutMs >= end || isStray(server, cluster)) return false;
-    const state = finalStateOf(server, cluster);
+    const state = history.finalStateOf(server);
     return state?.serving === 'unknown' && state.period !== undefined && isServing(state.period);
   });
   return vanished.length === 0
@@ -113,15 +115,16 @@ const COLLECTION_SKEW_MS = 60_000;
 
 /** Says in which part of the requested time the logs of all servers show no incident. */
 function allClearNotes(
-  cluster: Cluster,
+  history: History,
   span: Interval,
   requestedSpan: Span,
   counts: AnswerCounts,
 ): string[] {
+  const { cluster } = history;
   const { servers, ensemble } = cluster;
   const moment = (at: number): string => formatMoment(instant(at), mostCommonZone(ensemble));
   if (outsideLogsNote(cluster, requestedSpan) !== undefined) return [];
-  const availability = servers.map((server) => ({ server, ...availableSpan(server) }));
+  const availability = servers.map((server) => ({ server, ...availableSpan(server, history) }));
   const partial = availability.filter(
     (entry) =>
       entry.from > Math.max(requestedSpan.from, span.from + COLLECTION_SKEW_MS) ||
@@ -197,12 +200,16 @@ const mayHaveServed = (period: RolePeriod): boolean =>
 const hasRole = (period: RolePeriod): boolean =>
   isServing(period) || period.role === 'following' || period.role === 'leading';
 
-/** Returns the span from the first role in which a server was available to the end of its last role. */
-function availableSpan({ periods }: Server): Span {
-  const first = periods.find(isServing) ?? periods.find(hasRole);
+/** Returns the span from the first to the last time at which a server's own log shows it available. */
+function availableSpan(server: Server, { cluster, phases }: History): Span {
+  const index = cluster.members.indexOf(server);
+  const isAvailable = ({ states }: Phase): boolean => {
+    const { serving, period, isLogged } = states[index] ?? {};
+    return isLogged === true && serving !== 'no' && period !== undefined && hasRole(period);
+  };
   return {
-    from: first?.servingFrom ?? first?.from ?? Infinity,
-    to: periods.findLast(hasRole)?.to ?? -Infinity,
+    from: phases.find(isAvailable)?.from ?? Infinity,
+    to: phases.findLast(isAvailable)?.to ?? -Infinity,
   };
 }
 

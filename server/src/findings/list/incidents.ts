@@ -90,7 +90,7 @@ async function incidentsOfEnsemble(
 ): Promise<IncidentsAnswer> {
   const clusterIncidents = await findIncidents(snapshot, control);
   const requested = await clusterIncidents.within({ from, to });
-  const { cluster, serverIncidents, expiryIncidents, notes, totalOutages } = requested;
+  const { cluster, history, serverIncidents, expiryIncidents, notes, totalOutages } = requested;
   const isRequested = (span: { readonly from: number; readonly to: number }): boolean =>
     span.from <= to && span.to >= from;
   const listed = [
@@ -134,7 +134,7 @@ async function incidentsOfEnsemble(
   const changes = withChangeEffects(
     foundChanges,
     { incidents: described, recurrences, isTruncated: totalOutages !== undefined },
-    cluster,
+    history,
     { from, to },
   );
   const skipsWarnings = isBrief && !areWarningsWorthReading(requested, snapshot);
@@ -197,7 +197,7 @@ async function incidentsOfEnsemble(
       ...untiedClientNotes(cluster),
       ...unseenRolloutNotes(requested, { from, to }),
       ...(await quietServerNotes(cluster)),
-      ...(await coverageNotes(cluster, counts, { from, to })),
+      ...(await coverageNotes(history, counts, { from, to })),
     ],
     unread: listUnreadFiles(snapshot),
     pending,

@@ -3,7 +3,7 @@ import { type Cluster, isPartlyLogged, type Server } from '../../facts/cluster.t
 import { capitalised, formatServerList } from '../../facts/names.ts';
 import type { Omission } from '../../facts/omissions.ts';
 import { type LoggedChange, loggedChanges } from '../../facts/setup/loggedChanges.ts';
-import { historyOf, type Phase, runsWhere } from '../../facts/state/history/history.ts';
+import { type History, type Phase, runsWhere } from '../../facts/state/history/history.ts';
 import { reconfigurationChanges } from '../../facts/state/roles/reconfigurations.ts';
 import { readingProblem } from '../../files/logFile.ts';
 import { firstIndexWhere } from '../../log/bisect.ts';
@@ -96,10 +96,11 @@ export function withChangeEffects(
     recurrences,
     isTruncated,
   }: { incidents: readonly Incident[]; recurrences: readonly Recurrence[]; isTruncated: boolean },
-  cluster: Cluster,
+  history: History,
   requestedSpan: Span,
 ): Change[] {
   if (changes.length === 0) return [];
+  const { cluster } = history;
   const occurrencesOf = (recurrence: Recurrence | undefined): Incident[] =>
     recurrence?.incidents.map((index) => incidents[index] as Incident) ?? [];
   const mainRecurrence = recurrences.find((recurrence) => !occurrencesOf(recurrence).every(isOrderlyRestart));
@@ -118,7 +119,7 @@ export function withChangeEffects(
   };
   const judgements = judgeChanges(
     firstSteps,
-    observationOf(occurrencesOf(mainRecurrence), incidents, cluster, analysed),
+    observationOf(occurrencesOf(mainRecurrence), incidents, history, analysed),
   );
   return changes.flatMap(({ at, host, words, ...location }) => {
     const before = firstIndexWhere(incidents, (each) => each.from >= at);
@@ -147,7 +148,7 @@ export function withChangeEffects(
 function observationOf(
   occurrences: readonly Incident[],
   all: readonly Incident[],
-  cluster: Cluster,
+  { cluster, phases }: History,
   analysed: Span,
 ): Observation {
   const affectedServer = cluster.servers.find(
@@ -162,8 +163,7 @@ function observationOf(
       ({ server, serving }) =>
         serving === 'yes' && (!occurrences[0] || server.node === occurrences[0].first.node),
     );
-  const spans: readonly Span[] =
-    isExcerpt && cluster.span ? [cluster.span] : runsWhere(historyOf(cluster).phases, wouldShow);
+  const spans: readonly Span[] = isExcerpt && cluster.span ? [cluster.span] : runsWhere(phases, wouldShow);
   const covered = spans
     .map(({ from, to }) => ({ from: Math.max(from, analysed.from), to: Math.min(to, analysed.to) }))
     .filter(({ from, to }) => from <= to);

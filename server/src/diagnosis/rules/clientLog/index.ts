@@ -17,8 +17,8 @@ const yieldingToServers = (rule: Rule): Rule =>
   rule.whyDisrupted
     ? {
         ...rule,
-        async whyDisrupted(disruption, cluster) {
-          const finding = await rule.whyDisrupted?.(disruption, cluster);
+        async whyDisrupted(disruption, cluster, history) {
+          const finding = await rule.whyDisrupted?.(disruption, cluster, history);
           return finding && hasServerLogs(cluster) ? { ...finding, isSymptom: true } : finding;
         },
       }

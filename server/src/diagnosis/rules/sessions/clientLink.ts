@@ -10,7 +10,7 @@ import { serverOfEvent } from '../../../facts/sessions/findDisruptions.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { wasHeldUpByFsync } from '../../../facts/sessions/serverStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
-import { historyOf, outagesIn } from '../../../facts/state/history/history.ts';
+import { outagesIn } from '../../../facts/state/history/history.ts';
 import { hasRecordIn } from '../../../facts/pauses/logSilences.ts';
 import { isOnlyLoss, isSharedByHosts } from '../../../facts/sessions/witnesses.ts';
 import { instant } from '../../../log/instant.ts';
@@ -28,7 +28,7 @@ export const clientLink: Rule = {
       "One server that does not answer, or an ensemble without a quorum. The next server then accepts the session, or the servers' logs show the outage. If a TCP connection opened, the finding says only that the servers did not answer.",
     fix: "Check the network between the client's host and the client port of the servers: firewalls, routes, load balancers and the host's own interface.",
   },
-  async whyDisrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster, history) {
     const [loss, ...later] = disruption.events;
     const timeouts = later.filter(({ kind }) => kind === 'connect-timeout');
     if (loss?.kind !== 'read-timeout' || findCausingOutages(disruption, cluster).length > 0) return undefined;
@@ -57,7 +57,7 @@ export const clientLink: Rule = {
       ({ server, from }) =>
         loss.at <= from &&
         from <= loss.at + server.timeoutMs &&
-        historyOf(cluster).at(from + server.pingMs).quorum !== 'yes',
+        history.at(from + server.pingMs).quorum !== 'yes',
     );
     const mayBeLeader = !hasServerLogs && !isAlone;
     const fix = (): string =>

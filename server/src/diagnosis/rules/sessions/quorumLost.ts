@@ -12,7 +12,7 @@ import {
 import { zxidRefusals } from '../../../facts/sessions/serverLines.ts';
 import { findCausingServerPause } from '../../../facts/sessions/serverStalls.ts';
 import { findCausingOutages } from '../../../facts/sessions/serverTrouble.ts';
-import { historyOf } from '../../../facts/state/history/history.ts';
+import type { History } from '../../../facts/state/history/history.ts';
 import { periodsBegunIn } from '../../../facts/state/roles/periods.ts';
 import { CLOCK_TOLERANCE_MS } from '../../../log/tolerances.ts';
 import type { Rule, SessionFinding } from '../../rule.ts';
@@ -32,11 +32,11 @@ export const quorumLost: Rule = {
     fix: 'The finding has the steps of that incident. Without a quorum the servers expire no session, but Curator and Java clients from 3.9.3 give theirs up.',
   },
   problems: findReadOnlyClients,
-  async whyDisrupted(disruption, cluster) {
+  async whyDisrupted(disruption, cluster, history) {
     if (disruption.outcome === 'closed' || (await zxidRefusals(disruption, cluster))) return undefined;
     const outages = findCausingOutages(disruption, cluster);
     if (!outages[0]) return findAllRefusing(disruption, cluster);
-    const withoutQuorum = findOutageWithoutQuorum(outages, disruption, cluster);
+    const withoutQuorum = findOutageWithoutQuorum(outages, disruption, history);
     const outage = withoutQuorum ?? outages[0];
     if (await findCausingServerPause(disruption, cluster)) return undefined;
     const { origin, server } = outage;
@@ -77,9 +77,9 @@ export const quorumLost: Rule = {
 function findOutageWithoutQuorum(
   causing: readonly KnownOutage[],
   disruption: Disruption,
-  cluster: Cluster,
+  history: History,
 ): KnownOutage | undefined {
-  const phases = historyOf(cluster).phasesIn({
+  const phases = history.phasesIn({
     from: disruption.from - CLOCK_TOLERANCE_MS,
     to: disruption.to + CLOCK_TOLERANCE_MS,
   });

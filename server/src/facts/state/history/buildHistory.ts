@@ -7,7 +7,7 @@ import { withElectionStart, withUnloggedElection } from '../outages/elections.ts
 import { isWait } from '../outages/joining.ts';
 import { failuresIn, type ServerOutage } from '../outages/outages.ts';
 import { faultOf } from './faults.ts';
-import { History, publishHistory, runsWhere } from './history.ts';
+import { History, runsWhere } from './history.ts';
 import { wasReadOnResume } from './lateNotice.ts';
 import { whileMember } from './memberOutages.ts';
 import { withServiceStops } from './serviceStops.ts';
@@ -57,7 +57,6 @@ export async function buildHistory(
   const fromServerLogs = new History(cluster, absences);
   const written = await spansWithWrites(fromServerLogs);
   const history = written.length > 0 ? new History(cluster, absences, written) : fromServerLogs;
-  publishHistory(history);
   const stopTimes = new Map(stops.map(({ outage, stoppedAt }) => [outage, stoppedAt]));
   return {
     history,

@@ -84,6 +84,13 @@ export class History {
     return this.at(at).states.find(({ server }) => server.node === node);
   }
 
+  /** The state of a server when the logs end, or just before the whole ensemble was shut down. */
+  finalStateOf(server: Server): State | undefined {
+    const end = this.cluster.span?.to ?? 0;
+    const last = this.stateAt(server, end);
+    return last?.absence ? last : this.stateAt(server, Math.min(end, outagesIn(this.cluster).shutdownAt - 1));
+  }
+
   at(at: number): Moment {
     const phase = { ...this.#withoutDisksAt(at), from: at, to: at + 1 };
     return this.#withDisks([phase])[0] ?? phase;
@@ -335,30 +342,8 @@ export const outagesIn = cached((cluster: Cluster): { outages: ServerOutage[]; s
   };
 });
 
-const builtHistories = new WeakMap<Cluster, History>();
-
-/** Makes a history the one of its cluster. A later one, which dates the outages of an earlier span, does not replace it. */
-export function publishHistory(history: History): void {
-  if (!builtHistories.has(history.cluster)) builtHistories.set(history.cluster, history);
-}
-
-/** Reads no log, so its outages begin when they were noticed. */
-const provisionalHistoryOf = cached(
-  (cluster: Cluster): History => new History(cluster, outagesIn(cluster).outages),
-);
-
-/** The history of a cluster. It is provisional until `buildHistory` has read the logs, which precedes every rule. */
-export const historyOf = (cluster: Cluster): History =>
-  builtHistories.get(cluster) ?? provisionalHistoryOf(cluster);
-
-/** The state of a server when the logs end, or just before the whole ensemble was shut down. */
-export function finalStateOf(server: Server, cluster: Cluster): State | undefined {
-  const end = cluster.span?.to ?? 0;
-  const last = historyOf(cluster).stateAt(server, end);
-  return last?.absence
-    ? last
-    : historyOf(cluster).stateAt(server, Math.min(end, outagesIn(cluster).shutdownAt - 1));
-}
+/** Builds a history from the roles alone, for a view that cannot wait. Its outages begin when they were noticed. */
+export const historyOfRoles = (cluster: Cluster): History => new History(cluster, outagesIn(cluster).outages);
 
 /** Whether a learner has joined this leader, whose log would show its loss. */
 function isKeptBy(leader: State, period: RolePeriod, at: number): boolean {
