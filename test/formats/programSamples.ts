@@ -85,6 +85,7 @@ export const PROGRAM_SAMPLES: Readonly<Record<string, readonly string[]>> = {
     'Shutting down CoreContainer instance=4711',
     'Our previous ZooKeeper session was expired. Attempting to reconnect',
     'zkClient has connected',
+    'Client is connected to ZooKeeper',
     'zkClient has disconnected',
     `Overseer (id=${ID}-solr1:8983_solr-n_0000000004) closing`,
     'Cannot talk to ZooKeeper - Updates are disabled.',

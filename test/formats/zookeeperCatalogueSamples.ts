@@ -500,6 +500,8 @@ F01 QuorumPeerConfig INFO secureClientPort is not set
 F01 QuorumPeerConfig INFO observerMasterPort is not set
 F01 QuorumPeerConfig INFO observerMasterPort is 2191 ⇒ port=2191
 F02 QuorumPeerConfig INFO Defaulting to majority quorums
+F02b QuorumHierarchical INFO 5, 5, 2 ⇒ weights=5; groupMembers=5; groups=2
+F02c QuorumOracleMaj INFO Oracle is set to /srv/zk/oracle ⇒ path=/srv/zk/oracle
 F03 QuorumPeerConfig WARN No server failure will be tolerated. You need at least 3 servers.
 F14 VerifyingFileFactory WARN zoo.cfg is relative. Prepend ./ to indicate that you're sure! ⇒ file=zoo.cfg
 F03 QuorumPeerConfig WARN Non-optimial configuration, consider an odd number of servers.

@@ -19,6 +19,7 @@ import type { Certainty } from '../protocol/incidents.ts';
 import { askRule } from './askRule.ts';
 import type { SearchScope } from './bugs/bug.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
+import { heldAgainstEffect, withCpuSuspect } from './explainsEffect.ts';
 import { hedged, withAssumption } from './hedge.ts';
 import { withoutLateFailure } from './lateStarts.ts';
 import { withRepair } from './repairs.ts';
@@ -135,11 +136,15 @@ async function findListenerFailures(
 }
 
 /** Finds out why a server became unavailable and, if that lasted long, why it did not rejoin. */
-export async function diagnoseOutage({ outage }: DatedOutage, history: History): Promise<DiagnosedOutage> {
+export async function diagnoseOutage(dated: DatedOutage, history: History): Promise<DiagnosedOutage> {
+  const { outage } = dated;
   const { cluster } = history;
   const findings = await askRules(
     cluster,
-    (rule) => rule.whyDown?.(outage, cluster),
+    async (rule) => {
+      const finding = await rule.whyDown?.(outage, cluster);
+      return finding && heldAgainstEffect(finding, dated, cluster);
+    },
     bugScopeOf(outage, onsetOf(outage), cluster),
     outage,
   );
@@ -155,10 +160,10 @@ export async function diagnoseOutage({ outage }: DatedOutage, history: History):
   return withoutLateFailure({
     ...outage,
     ...(await faultOf(outage, cluster)),
-    cause,
+    cause: await withCpuSuspect(cause, outage, cluster),
     ...(joinFailure && { joinFailure }),
     ...(joinFailure?.isSymptom && isStuck(outage, history) && { isStuck: true }),
-    alsoSeen: [...others, ...otherJoinFailures].filter(isProvenCause),
+    alsoSeen: [...others, ...otherJoinFailures].filter((other) => isProvenCause(other) && !other.isMechanism),
     isOwnFault: !cause.isEffect,
   });
 }

@@ -5,7 +5,7 @@ import type { Sides } from '../facts/links/sides.ts';
 import type { Disruption, KnownOutage } from '../facts/sessions/disruption.ts';
 import type { History } from '../facts/state/history/history.ts';
 import type { ServerOutage } from '../facts/state/outages/outages.ts';
-import type { Instant, Interval } from '../log/instant.ts';
+import type { Instant, Interval, Span } from '../log/instant.ts';
 import type { CauseCategory, Certainty, IncidentCause, LineLocation } from '../protocol/incidents.ts';
 
 /** What holds for every finding of a rule. A trait that is not set does not hold. `traits.ts` reads them. */
@@ -164,6 +164,8 @@ export interface OutageFinding extends BaseFinding {
   readonly isMechanism?: true;
   /** True if the finding is worth knowing beside the cause, but is no fault itself. */
   readonly isRemark?: true;
+  /** When the fault held the server up, unless that is its `pause`. `explainsEffect.ts` compares it with the outage. */
+  readonly stall?: Span;
   /** The pause or freeze that is the cause. */
   readonly pause?: ServerPause;
   /** A longer pause that followed it in the same outage. */

@@ -6,6 +6,7 @@ import type { LineLocation } from '../protocol/incidents.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import type { Ensemble } from '../workspace/nodes/ensemble.ts';
 import type { RolePeriod } from '../workspace/nodes/roles.ts';
+import type { Action } from './actions/action.ts';
 import type { ContainerEnd, StatedContainer } from './containers/containers.ts';
 import type { KubernetesFile } from './kubernetes/files.ts';
 import type { TroubleMessage } from './messages/troubleMessage.ts';
@@ -171,6 +172,8 @@ export interface Cluster {
   readonly otherLogs?: readonly DatedLog[];
   /** The collected events and pods. */
   readonly kubernetes?: readonly KubernetesFile[];
+  /** Reads what ran on the host of a server, at least in the time before some instants. */
+  readonly actionsOnHostOf?: (server: Server, instants: readonly number[]) => Promise<readonly Action[]>;
   /** Lists the collected copies of the data. */
   readonly dataCopies?: () => readonly DataCopy[];
 }

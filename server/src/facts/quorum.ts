@@ -32,10 +32,10 @@ export function lacksQuorumWithout(servers: readonly Server[], at: number, clust
   return quorums.votersAt(at).filter((peer) => !isAmong(servers)(peer)).length < 2;
 }
 
-/** Whether the ensemble has a quorum at an instant without the given servers. */
+/** Whether the ensemble may have a quorum at an instant without the given servers. */
 export function isQuorumWithout(servers: readonly Server[], at: number, cluster: Cluster): boolean {
   const isLost = isAmong(servers.filter((server) => !hasCopiedMyid(server, cluster)));
-  return quorumsOf(cluster).isQuorum((peer) => !isLost(peer), at);
+  return quorumsOf(cluster).mayBeQuorum((peer) => !isLost(peer), at);
 }
 
 /** Whether a server never served, but another with its myid did. Its absence then costs no vote. */

@@ -11,6 +11,7 @@ import { isOnlyInWrongList, membershipOf } from '../workspace/nodes/membership.t
 import { isSplitBrain } from '../workspace/nodes/splitBrain.ts';
 import { expiryOutcome } from '../workspace/sessions/expiryOutcome.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
+import { hostActionsBefore, hostOfServer } from './actions/hostActions.ts';
 import { withoutSteppedEnds } from './clocks/steppedClocks.ts';
 import {
   type Cluster,
@@ -39,6 +40,7 @@ import { withJoinsSeenByLeader } from './state/roles/joinsSeenByLeader.ts';
 import { withQuietRuns } from './state/roles/quietStandalone.ts';
 import { withoutStaleSyncs } from './state/roles/staleSyncs.ts';
 import { unloggedEnds } from './state/roles/unloggedEnds.ts';
+import { withSigns } from './state/signs/withSigns.ts';
 
 /** The values that are assumed if no configuration is known. */
 const DEFAULTS = { tickTime: 2_000, syncLimit: 5 };
@@ -137,8 +139,9 @@ export async function readCluster(
     };
     return withRunTimeouts(await withQuietRuns(server, node), { tickTime, syncLimit });
   });
+  const witnessed = await mapConcurrently(logged, 1, (server) => withSigns(server, { servers: logged, ensemble }));
   const joined = await withJoinsSeenByLeader(
-    await withoutSteppedEnds(await withoutStaleSyncs(logged), ensemble),
+    await withoutSteppedEnds(await withoutStaleSyncs(witnessed), ensemble),
   );
   const bounded = await mapConcurrently(joined, 1, (server) => withEndsSeenByPeers(server, joined, control));
   const logsEnd = Math.max(
@@ -174,6 +177,8 @@ export async function readCluster(
     logs: datedLogs,
     otherLogs: distinctLogs(await snapshot.dateOtherLogs(), ensemble.roster.copies),
     kubernetes: await readKubernetesFiles(ensemble, omissions, snapshot.nameOf),
+    actionsOnHostOf: async (server, instants) =>
+      (await hostActionsBefore(instants, snapshot)).byHost.get(hostOfServer(server, snapshot)) ?? [],
     dataCopies: () => dataCopiesOf(snapshot),
   };
 }

@@ -31,6 +31,7 @@ export type Trait =
   | 'ZooKeeper'
   | 'JDK'
   | 'mode'
+  | 'voting'
   | 'tickTime'
   | 'initLimit'
   | 'syncLimit';

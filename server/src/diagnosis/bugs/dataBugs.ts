@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { canResync, tryFirst } from '../../advice/dataPlan.ts';
-import { isServing } from '../../facts/cluster.ts';
+import { isServing, periodAt } from '../../facts/cluster.ts';
 import type { Message } from '../../facts/messages/messages.ts';
 import { fullText } from '../../facts/peers/joinLog.ts';
 import { isVersion, lastFullBanner } from '../../facts/setup/banners.ts';
@@ -55,6 +55,20 @@ export const dataBugs: readonly BugDefinition[] = [
       workaround: 'Copy `version-2`, upgrade to 3.5.7 or later, and set `snapshot.trust.empty=true` there',
     },
     signature: (scope) => findLastMessage(scope, LOAD_FAILURE_KINDS, /No snapshot found, but/),
+  },
+  {
+    id: 'ZOOKEEPER-3863',
+    fixedIn: ['3.7.0'],
+    causes: ['data-damaged/diverged'],
+    summary: () => t('A server in read-only mode also expires the sessions of clients that use other servers.'),
+    doc: {
+      signature: '`Expiring session` after `Read-only server started`',
+      workaround: 'Resync that server. Until the upgrade, leave `readonlymode.enabled` off',
+    },
+    signature: async ({ servers, span }) =>
+      (await findMessages({ servers, span }, ['session-expired'])).find(
+        ({ server, at }) => periodAt(server, at)?.role === 'read-only',
+      ),
   },
   {
     id: 'ZOOKEEPER-3644',

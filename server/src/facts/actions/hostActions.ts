@@ -14,6 +14,7 @@ import { type TaskControl, Yielder } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { isHostLog, originOf, stemOf, withoutDomain } from '../../workspace/origin.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
+import type { Server } from '../cluster.ts';
 import { type IndexedLog, partBefore } from '../routine/tablePart.ts';
 import { type Action, isFromSudo, withEchoes } from './action.ts';
 import { KERNEL, readLinkDown } from './linkCommands.ts';
@@ -37,6 +38,10 @@ export interface HostActions {
   /** How far back from each instant in question everything was read. Infinite if nothing was left out. */
   readonly readMs: number;
 }
+
+/** Returns the key of a server's host in {@link HostActions}. */
+export const hostOfServer = ({ logs, node }: Pick<Server, 'logs' | 'node'>, snapshot: Snapshot): string =>
+  originOf(logs[0]?.log.uri ?? '', snapshot).host || node;
 
 /** How much of the hosts' logs an answer waits for. Of more, the parts before the instants in question are read. */
 const MAX_BYTES = 16 << 20;

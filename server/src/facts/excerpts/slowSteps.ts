@@ -41,25 +41,36 @@ const MIN_SLOW_STEP_MS = 10_000;
 const MAX_SINGLE_GAP_MS = 300_000;
 const MAX_SLOW_STEP_MS = 3_600_000;
 
+const stepOf = (record: ExcerptRecord): string => `${loggingClassOf(record)}: ${record.message}`;
+
 const positionIn = (sequence: readonly RegExp[], record: ExcerptRecord): number =>
-  sequence.findIndex((step) => step.test(`${loggingClassOf(record)}: ${record.message}`));
+  sequence.findIndex((step) => step.test(stepOf(record)));
 
 const isStep = (record: ExcerptRecord): boolean =>
   SEQUENCES.some((sequence) => positionIn(sequence, record) >= 0);
 
-const gapsIn = (records: readonly ExcerptRecord[]): SlowStep[] =>
+const gapsIn = (records: readonly ExcerptRecord[], minMs = MIN_SLOW_STEP_MS): SlowStep[] =>
   records
     .flatMap((after, index) => {
       const before = records[index - 1];
       return before ? { before, after, ms: after.at - before.at } : [];
     })
-    .filter(({ ms }) => ms >= MIN_SLOW_STEP_MS && ms <= MAX_SLOW_STEP_MS);
+    .filter(({ ms }) => ms >= minMs && ms <= MAX_SLOW_STEP_MS);
 
 const isInOrder = ({ before, after }: SlowStep): boolean =>
   SEQUENCES.some(
     (sequence) =>
       positionIn(sequence, before) >= 0 && positionIn(sequence, after) > positionIn(sequence, before),
   );
+
+/** After these steps, a thread may wait for the disk or for a socket to close. */
+const MAY_WAIT = /^SyncRequestProcessor: |processor complete|: LOOKING$|: Exception when |^Leader: /;
+
+/** Finds the steps of one process that took at least `minMs`, although they needed nothing but the CPU. */
+export const stepsWithoutWait = (records: readonly ExcerptRecord[], minMs: number): SlowStep[] =>
+  [...Map.groupBy(records, ({ fields }) => fields['thread']).values()]
+    .flatMap((ofThread) => gapsIn(ofThread, minMs))
+    .filter((step) => isInOrder(step) && !MAY_WAIT.test(stepOf(step.before)));
 
 /** Finds the slow steps in a short excerpt, in time order. */
 export const slowStepsOf = async (server: Server, cluster: Cluster): Promise<SlowStep[]> =>

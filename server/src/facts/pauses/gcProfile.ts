@@ -24,6 +24,12 @@ const MIN_CPU_SHARE = 0.5;
 export const gotNoCpu = ({ cpu }: GcProfile): boolean =>
   cpu !== undefined && cpu.user + cpu.system < MIN_CPU_SHARE * cpu.real;
 
+/** Below this share of its real time, a GC hardly ran. */
+const STARVED_SHARE = 0.2;
+
+export const gotAlmostNoCpu = ({ cpu }: GcProfile): boolean =>
+  cpu !== undefined && cpu.user + cpu.system < STARVED_SHARE * cpu.real;
+
 /** Whether the JVM's name for a pause says that a program or a tool asked for it. */
 export const isRequestedGc = (title: string): boolean =>
   /System\.gc|Heap (?:Dump|Inspection)|Diagnostic Command/.test(title);

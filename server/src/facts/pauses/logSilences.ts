@@ -1,7 +1,7 @@
 import { blockAt } from '../../files/blockCache.ts';
 import { countBelow, firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
-import { instant, type Interval, shift, type Span, stamp } from '../../log/instant.ts';
+import { type Instant, instant, type Interval, shift, type Span, stamp } from '../../log/instant.ts';
 import { blockAfter, blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { TimeIndex } from '../../reading/indexing/timeIndex.ts';
 import { type TaskControl, Yielder } from '../../reading/yielder.ts';
@@ -151,6 +151,25 @@ export async function hasRecordIn(logs: readonly DatedLog[], span: Interval): Pr
     if (!silences.some(({ from, to }) => from <= span.from && to >= span.to)) return true;
   }
   return false;
+}
+
+/** Finds the time from the last record of some logs before an instant to the next. Undefined if it is short. */
+export async function silenceAt(logs: readonly DatedLog[], at: Instant): Promise<Interval | undefined> {
+  let from = -Infinity;
+  let to = Infinity;
+  for (const datedLog of logs) {
+    const timeIndex = await datedLog.log.timeIndex().catch(() => undefined);
+    const range = timeIndex && coveredBy(timeIndex, datedLog.clock);
+    if (!range) continue;
+    if (range.to < at) from = Math.max(from, range.to);
+    else if (range.from > at) to = Math.min(to, range.from);
+    else {
+      const [silence] = await silencesIn(datedLog, { from: at, to: at }).catch(() => []);
+      if (!silence) return undefined;
+      [from, to] = [Math.max(from, silence.from), Math.min(to, silence.to)];
+    }
+  }
+  return Number.isFinite(to - from) ? { from: instant(from), to: instant(to) } : undefined;
 }
 
 const spansOfLogs = cached((logs: readonly DatedLog[]) =>

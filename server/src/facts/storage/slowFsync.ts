@@ -27,6 +27,19 @@ export function slowFsyncBefore(at: Instant, server: Server): TroubleMessage | u
   return fsyncs.reduce((a, b) => (lengthOf(b) > lengthOf(a) ? b : a));
 }
 
+/** Slow fsyncs that follow each other within this time are one stall, in ms. */
+const MAX_GAP_MS = 1_000;
+
+/** Extends a slow fsync by those directly before and after it. */
+export function stallAround(fsync: TroubleMessage, server: Server): Interval {
+  const near = troublesBetween(server, { from: shift(fsync.at, -MAX_FSYNC_MS), to: shift(fsync.at, server.timeoutMs) });
+  const spans = near.filter(({ category }) => category === 'disk-slow').map(spanOfFsync);
+  let { from, to } = spanOfFsync(fsync);
+  for (const span of spans.toReversed()) if (span.from < from && from - span.to <= MAX_GAP_MS) from = span.from;
+  for (const span of spans) if (span.to > to && span.from - to <= MAX_GAP_MS) to = span.to;
+  return { from, to };
+}
+
 /**
  * Finds the fsync that stalled a server until the others timed out on it. A disk that hangs permanently is
  * never logged.

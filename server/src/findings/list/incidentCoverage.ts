@@ -133,7 +133,7 @@ function allClearNotes(
   const from = Math.max(requestedSpan.from, span.from, ...partial.map((entry) => entry.from));
   const to = Math.min(requestedSpan.to, span.to, ...partial.map((entry) => entry.to));
   return [
-    ...partial.map((entry) =>
+    ...partial.filter((entry) => entry.from <= entry.to).map((entry) =>
       t(
         'The logs show {0} as available only from {1} to {2}.',
         serverName(entry.server),
@@ -200,16 +200,16 @@ const mayHaveServed = (period: RolePeriod): boolean =>
 const hasRole = (period: RolePeriod): boolean =>
   isServing(period) || period.role === 'following' || period.role === 'leading';
 
-/** Returns the span from the first to the last time at which a server's own log shows it available. */
+/** Returns the span from the first to the last time at which a server had a role, and nothing shows that it was out. */
 function availableSpan(server: Server, { cluster, phases }: History): Span {
   const index = cluster.members.indexOf(server);
-  const isAvailable = ({ states }: Phase): boolean => {
-    const { serving, period, isLogged } = states[index] ?? {};
-    return isLogged === true && serving !== 'no' && period !== undefined && hasRole(period);
+  const isAvailable = ({ states, from }: Phase): boolean => {
+    const { serving, period } = states[index] ?? {};
+    return serving !== 'no' && period !== undefined && hasRole(period) && from <= period.to;
   };
   return {
     from: phases.find(isAvailable)?.from ?? Infinity,
-    to: phases.findLast(isAvailable)?.to ?? -Infinity,
+    to: Math.min(phases.findLast(isAvailable)?.to ?? -Infinity, server.periods.findLast(hasRole)?.to ?? -Infinity),
   };
 }
 

@@ -3,6 +3,7 @@ import { isOfVictim, type SuddenFault, suddenFaultOf } from '../../diagnosis/ons
 import { isOfClients } from '../../diagnosis/traits.ts';
 import { SAME_ACTION_MS } from '../../facts/actions/action.ts';
 import type { FailedProcess } from '../../facts/actions/firstStart.ts';
+import { hostOfServer } from '../../facts/actions/hostActions.ts';
 import type { Onset } from '../../facts/actions/justBefore.ts';
 import { type Cluster, type Server, USUAL_TIMING } from '../../facts/cluster.ts';
 import { type ClientLog, clientsOf } from '../../facts/sessions/clientLogs.ts';
@@ -43,8 +44,8 @@ const ZOOKEEPER = ['zookeeper'];
 const serverOf = ({ node }: Named, { members }: Cluster): Server | undefined =>
   members.find((server) => server.node === node);
 
-const hostOfServer = (name: Named, { snapshot, cluster }: FaultContext): string =>
-  originOf(serverOf(name, cluster)?.logs[0]?.log.uri ?? '', snapshot).host || name.node;
+const hostOfNamed = (name: Named, { snapshot, cluster }: FaultContext): string =>
+  hostOfServer(serverOf(name, cluster) ?? { ...name, logs: [] }, snapshot);
 
 function hostOfClient({ log, host = '' }: ClientLog, snapshot: Snapshot): string {
   const origin = originOf(log.uri, snapshot);
@@ -88,7 +89,7 @@ export function faultsOf(
       : cause.servers.map((server) => ({
           sudden,
           names: ZOOKEEPER,
-          onset: { ...onsetOf(from, server, lines, cluster), hosts: [hostOfServer(server, context)] },
+          onset: { ...onsetOf(from, server, lines, cluster), hosts: [hostOfNamed(server, context)] },
         }));
   const host = hostOfClient(client, snapshot);
   const names = [originOf(client.log.uri, snapshot).program, client.knownProgram?.name, stemOf(client.log)];
@@ -98,7 +99,7 @@ export function faultsOf(
       { process: { host, names: own, messages: lines.map(({ text }) => text), at: from, wasStopped: false } },
     ];
   const span = { from, to: finding.beganBy ?? from };
-  const servers = cluster.members.map((server) => hostOfServer(server, context));
+  const servers = cluster.members.map((server) => hostOfNamed(server, context));
   return [
     { sudden, names: own, onset: { ...span, hosts: [host] } },
     // At the other end, only an action on every server can cut a client off.
@@ -113,7 +114,7 @@ function faultsOfIncident(incident: Incident, context: FaultContext, isBehind = 
   const isSudden = suddenFaultOf(cause) !== undefined;
   const faultOf = (outage: Outage): FaultToExplain[] => {
     const { node, myid, from, fault = cause, leader } = outage;
-    const host = hostOfServer(outage, context);
+    const host = hostOfNamed(outage, context);
     const isSameEvent = !isBehind && Math.abs(from - (outages[0]?.from ?? from)) < SAME_ACTION_MS;
     const about = isSameEvent ? {} : { otherServer: { node, ...(myid !== undefined && { myid }) } };
     // A stop that ends in a failed start only exposed what was wrong before.
@@ -124,7 +125,7 @@ function faultsOfIncident(incident: Incident, context: FaultContext, isBehind = 
       const process = { host, names: ZOOKEEPER, messages: [], at: from, wasStopped };
       return cause.servers.some((server) => server.node === node) ? [{ ...about, process }] : [];
     }
-    const hosts = leader ? [host, hostOfServer(leader, context)] : [host];
+    const hosts = leader ? [host, hostOfNamed(leader, context)] : [host];
     // A leader leaves only a timeout after its fsync began.
     const fsync = sudden === 'disk' && lines.findLast((line) => line.role === 'cause' && line.node === node);
     const isSameStall =
@@ -173,13 +174,13 @@ export function troublesOf(
 ): Map<string, number[]> {
   const troubles = new Map<string, number[]>();
   for (const { server, from } of serverIncidents.flatMap(({ outages }) => outages))
-    addTo(troubles, hostOfServer(server, context), from);
+    addTo(troubles, hostOfNamed(server, context), from);
   for (const { client, cause, from } of [...disruptions.values()].flat(2))
     if (client) addTo(troubles, hostOfClient(client, context.snapshot), cause.since ?? from);
   for (const finding of findings.values()) {
     const client = clientOf(finding, context.cluster);
     if (client) addTo(troubles, hostOfClient(client, context.snapshot), finding.from);
-    for (const server of finding.servers) addTo(troubles, hostOfServer(server, context), finding.from);
+    for (const server of finding.servers) addTo(troubles, hostOfNamed(server, context), finding.from);
   }
   return troubles;
 }

@@ -255,6 +255,12 @@ function factsOf(record: LogRecord): readonly ServerFact[] {
     case 'election-port-bound':
       add('election', fields['address']);
       break;
+    case 'hierarchical-quorums':
+      add('voting', 'weights');
+      break;
+    case 'oracle-configured':
+      add('voting', 'oracle');
+      break;
     case 'peer-unreachable': {
       add('election', fields['address'], fields['peerMyid']);
       // A pod keeps its name, but not its address.

@@ -15,6 +15,7 @@ import { isGeneric, nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import { type Settings, settingOfLog } from '../settings.ts';
 import { checkBorrowedZones } from './checkZones.ts';
 import { HostZones } from './hostZones.ts';
+import { findOwnGcLogs } from './ownJvms.ts';
 import { rotationKey } from './sampledStamps.ts';
 import { clockOfUnfolded } from './unfold.ts';
 import { type Offsets, readOffsets, type WrittenZone, writtenZone } from './writtenOffsets.ts';
@@ -52,7 +53,7 @@ async function findClocks(
   const names = nodeNames(logs);
   await yielder.yieldIfDue();
   const offsets = await readOffsets([...logs, ...otherLogs]);
-  const evidence = new ZoneEvidence(logs, nodes, offsets);
+  const evidence = new ZoneEvidence(logs, nodes, offsets, await findOwnGcLogs(logs, offsets));
   const clocks = new Map<string, Clock>();
   const borrowed = new Map<LogFile, Clock>();
   for (const log of logs) {
@@ -185,18 +186,24 @@ class ZoneEvidence {
   readonly #seriesInUtc: ReadonlySet<string>;
   readonly #nodes: ServerOfLog;
   readonly #offsets: Offsets;
+  readonly #ownGcLogs: ReadonlySet<LogFile>;
   /** Finds the time zone that logs agree on, preferring those of the server's own process. */
   readonly #zoneIn = cached((offsetLogs: readonly LogFile[]): SourcedZone | undefined => {
     const best = preferServerProcess(offsetLogs);
+    return this.#agreedZone(best) ?? this.#agreedZone(best.filter((log) => this.#ownGcLogs.has(log)));
+  });
+
+  #agreedZone(best: readonly LogFile[]): SourcedZone | undefined {
     const owners = new Set(best.map((log) => this.#nodes.get(log.uri) ?? rotationKey(log)));
     const zone = writtenZone(
       best.map((log) => this.#offsets.get(log) ?? []),
       owners.size === 1,
     );
     return zone && { ...zone, source: best[0] };
-  });
+  }
 
-  constructor(all: readonly LogFile[], nodes: ServerOfLog, offsets: Offsets) {
+  constructor(all: readonly LogFile[], nodes: ServerOfLog, offsets: Offsets, ownGcLogs: ReadonlySet<LogFile>) {
+    this.#ownGcLogs = ownGcLogs;
     const logs = all.filter(({ recognition }) => !recognition.format.isGeneric);
     this.#seriesInUtc = new Set(all.filter(({ recognition }) => recognition.statesUtc).map(rotationKey));
     this.#offsets = offsets;

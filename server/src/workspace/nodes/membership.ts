@@ -23,6 +23,8 @@ export interface Membership {
   readonly reconfigurations: readonly Reconfiguration[];
   /** From a static zoo.cfg. */
   readonly groups: QuorumConfig['groups'];
+  /** Whether a log shows groups and weights that no collected file lists. */
+  readonly areWeightsUnknown: boolean;
   readonly hasOracle: boolean;
   /** Whether any configuration file lists the servers. */
   readonly isListed: boolean;
@@ -44,12 +46,15 @@ function readMembership(ensemble: Ensemble): Membership {
   }
   const leader = lastLeader(ensemble);
   const staticList = staticLists.find(({ owner }) => owner === leader?.node) ?? staticLists[0];
+  const isLogged = (voting: string): boolean =>
+    ensemble.members.some(({ node }) => node.facts.some(({ trait, value }) => trait === 'voting' && value === voting));
   return {
     initial: versions.at(-1)?.config,
     reconfigurations: reconfigurations.reverse(),
     groups: staticList ? quorumConfigOf(staticList).groups : [],
     isListed: files.some(({ servers }) => servers.length > 0),
-    hasOracle: files.some(({ values }) => values.has('oraclePath')),
+    areWeightsUnknown: isLogged('weights') && files.every((file) => quorumConfigOf(file).groups.length === 0),
+    hasOracle: isLogged('oracle') || files.some(({ values }) => values.has('oraclePath')),
   };
 }
 

@@ -92,9 +92,15 @@ export class Quorums<Server extends QuorumMember> {
     const up = voters.filter(isUp);
     const { groups } = this.#configAt(at) ?? this.#membership;
     if (groups.length > 0) return hasGroupMajority(groups, (id) => up.some(({ myid }) => myid === id));
+    if (this.#membership.areWeightsUnknown) return up.length === voters.length;
     if (up.length > voters.length / 2) return true;
     // The oracle lets one of two servers lead alone, and only its role shows the oracle's answer.
     return this.#membership.hasOracle && voters.length === 2 && up.some((server) => this.#leads(server, at));
+  }
+
+  /** Whether the voters that pass `isUp` may form a quorum. With unknown weights, any one of them may. */
+  mayBeQuorum(isUp: (server: Server) => boolean, at: number): boolean {
+    return this.#membership.areWeightsUnknown ? this.votersAt(at).some(isUp) : this.isQuorum(isUp, at);
   }
 
   /**

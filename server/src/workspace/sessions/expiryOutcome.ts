@@ -3,9 +3,11 @@
 import { t } from '#translate';
 import { firstIndexWhere } from '../../log/bisect.ts';
 import { cached } from '../../log/cached.ts';
+import { instant } from '../../log/instant.ts';
 import type { Known } from '../../log/known.ts';
 import { NARROW_CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
-import { type Ensemble, isObserver, type Member } from '../nodes/ensemble.ts';
+import { hasChange, parseVersion } from '../../zookeeper/version.ts';
+import { type Ensemble, isObserver, type Member, roleAt } from '../nodes/ensemble.ts';
 import { memberName } from '../nodes/memberName.ts';
 import { Quorums } from '../nodes/quorums.ts';
 import { type RolePeriod, servingSince } from '../nodes/roles.ts';
@@ -31,6 +33,7 @@ interface Proposal {
 export function expiryOutcome(member: Member, at: number, ensemble: Ensemble): ExpiryOutcome {
   const { periods } = member;
   const current = firstIndexWhere(periods, ({ from }) => from > at) - 1;
+  if (periods[current]?.role === 'read-only') return decideInReadOnlyMode(member, at, ensemble);
   // A server's threads may still log an expiry just after its role has ended.
   const index = [current, current - 1].find((position) => mayExpire(periods[position], at));
   const term = index === undefined ? undefined : periods[index];
@@ -41,6 +44,22 @@ export function expiryOutcome(member: Member, at: number, ensemble: Ensemble): E
       : TOOK_EFFECT;
   if (term.to - at > limitsOf(member).maxWithoutQuorumMs) return TOOK_EFFECT;
   return decideAtEndOfTerm({ at, leader: member, term, later: rolesUntilServing(periods, index) }, ensemble);
+}
+
+/** From 3.7, a read-only server expires only its local sessions. Before, it expires all, but only in its own data. */
+function decideInReadOnlyMode({ node }: Member, at: number, { members }: Ensemble): ExpiryOutcome {
+  const version = parseVersion(node.facts.findLast(({ trait }) => trait === 'ZooKeeper')?.value ?? '');
+  if (version && hasChange(version, ['3.7.0'])) return TOOK_EFFECT;
+  const reason = t('this server was in read-only mode, so only its own data lost the session');
+  // Without a quorum, the next leader may be a server that expired it too.
+  const hasQuorum = members.some((other) => {
+    const period = roleAt(other, instant(at));
+    const keptRole = period === other.periods.at(-1) || (period?.to ?? at) - at > limitsOf(other).stepDownMs;
+    return period !== undefined && keptRole && (servingSince(period) ?? Infinity) <= at;
+  });
+  return version && hasQuorum
+    ? { tookEffect: 'no', reason }
+    : { tookEffect: 'unknown', reason: t('this server was in read-only mode, so the ensemble may have kept the session') };
 }
 
 const mayExpire = (period: RolePeriod | undefined, at: number): boolean =>
@@ -57,7 +76,7 @@ function rolesUntilServing(periods: readonly RolePeriod[], index: number): RoleP
 
 function decideAtEndOfTerm(proposal: Proposal, ensemble: Ensemble): ExpiryOutcome {
   const { at, leader, term, later } = proposal;
-  const lacksQuorum = !quorumsOf(ensemble).isQuorum(
+  const lacksQuorum = !quorumsOf(ensemble).mayBeQuorum(
     ({ member }) => member === leader || mayHaveAcknowledged(member, proposal),
     at,
   );

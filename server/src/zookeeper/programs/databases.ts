@@ -162,6 +162,7 @@ export const DATABASES: readonly Program[] = [
       ['Our previous ZooKeeper session was expired', /^/, 'expired'],
       ['Shutting down CoreContainer', /^/, 'stopping', true],
       ['zkClient has connected', /^/, 'established', true],
+      ['Client is connected to ZooKeeper', /^/, 'established', true],
       ['zkClient has disconnected', /^/, 'not-connected'],
       [
         'Could not connect to ZooKeeper ',

@@ -1,12 +1,14 @@
 import { t } from '#translate';
 import { reconcile } from '../../../advice/dataPlan.ts';
-import { type Cluster, isServing, periodAt } from '../../../facts/cluster.ts';
+import { type Cluster, isServing, periodAt, type Server } from '../../../facts/cluster.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, formatServerTime, serverName } from '../../../facts/names.ts';
 import { nextServing } from '../../../facts/state/roles/periods.ts';
 import { digestMismatchesOf, findCleanStart } from '../../../facts/storage/digestMismatches.ts';
+import { mapConcurrently } from '../../../reading/promises.ts';
 import { collectMessages, type MessageGroup, problemFields } from '../../repeats.ts';
 import type { Repair, Rule } from '../../rule.ts';
+import { findReadOnlyDamage } from './readOnlyExpiries.ts';
 
 export const dataDiverged: Rule = {
   id: 'data-damaged/diverged',
@@ -16,14 +18,21 @@ export const dataDiverged: Rule = {
   doc: {
     title: 'The data of the servers has diverged',
     evidence:
-      "`First digest mismatch on txn` or `Digests are not matching` (3.6 and later). The server's data differs from what the leader expected after a transaction, and it goes on serving.",
+      "`First digest mismatch on txn` or `Digests are not matching` (3.6 and later). The server's data differs from what the leader expected after a transaction, and it goes on serving. Before 3.7, it is likely if a server logs `Expiring session` in read-only mode while the others have a quorum.",
     lookalike:
       'Duplicate transactions that a server replays at its start (`highestZxid > next log`). If a count of the mismatches follows while it still loads, the digests matched again, and nothing is reported. After a restore, servers replay the old mismatches while they load. If new writes then match, no repair is advised.',
-    fix: 'A mismatch shows that two servers differ, never which is right. [Reconcile](#reconcile) them. A standalone server needs a backup if its znodes are wrong.',
+    fix: 'A mismatch shows that two servers differ, never which is right. [Reconcile](#reconcile) them. A standalone server needs a backup if its znodes are wrong. After expiries in read-only mode, only that server needs a [resync](#resync).',
   },
   async problems(cluster) {
-    const mismatches = await collectMessages(cluster, digestMismatchesOf);
-    if (!mismatches) return [];
+    const damages = await mapConcurrently(
+      cluster.servers.flatMap((server) => findReadOnlyDamage(server) ?? []),
+      1,
+      async (damage) => ({ ...damage, repair: await repairBySnapshot({ server: damage.servers[0] as Server, at: damage.to }) }),
+    );
+    const isExplained = ({ server, at }: Message): boolean =>
+      damages.some(({ servers, from, repair }) => servers.includes(server) && from <= at && at < (repair?.at ?? Infinity));
+    const mismatches = await collectMessages(cluster, digestMismatchesOf, (line) => !isExplained(line));
+    if (!mismatches) return damages;
     const { first, servers } = mismatches;
     const names = formatServerList(servers);
     const isSingleLearner = servers.length === 1 && isFromLearner(first);
@@ -32,6 +41,7 @@ export const dataDiverged: Rule = {
       : (isSingleLearner && (await repairBySnapshot(mismatches.last))) ||
         (await repairByRestart(mismatches, cluster));
     return [
+      ...damages,
       {
         ...problemFields(mismatches, t('{0} logged a digest mismatch', serverName(first.server))),
         certainty: 'proven',
@@ -80,7 +90,7 @@ async function repairByRestart(
 }
 
 /** Finds a later snapshot sync, which replaces all data of a learner. A DIFF does not. */
-async function repairBySnapshot({ server, at }: Message): Promise<Repair | undefined> {
+async function repairBySnapshot({ server, at }: Pick<Message, 'server' | 'at'>): Promise<Repair | undefined> {
   const sync = (await messagesOf(server, ['getting-snapshot'])).find((line) => line.at > at);
   if (!sync || !nextServing(server, sync.at)) return undefined;
   return {

@@ -15,7 +15,7 @@ import {
   slowFsyncsOf,
   stallDuring,
 } from '../../../facts/storage/slowDisk.ts';
-import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
+import { findCausingSlowFsync, stallAround } from '../../../facts/storage/slowFsync.ts';
 import { shift } from '../../../log/instant.ts';
 import { formatDuration } from '../../../protocol/spans.ts';
 import { serverSentence } from '../../errorRule.ts';
@@ -150,13 +150,13 @@ async function describeStall(
 ): Promise<OutageFinding> {
   const duration = formatDuration(fsync.ms ?? 0);
   const hasRun = await showsSlowDisk([fsync], server, cluster);
-  const verbPhrase = hasRun
-    ? t('stalled for {0} in fsync (slow disk)', duration)
-    : t('stalled for {0} in fsync', duration);
+  const observed = t('stalled for {0} in fsync', duration);
+  const verbPhrase = hasRun ? t('stalled for {0} in fsync (slow disk)', duration) : observed;
   return {
     certainty: hasRun ? 'proven' : 'possible',
-    guess: await guessAbout(fsync, server),
+    guess: { ...(await guessAbout(fsync, server)), verbPhrase: observed },
     servers: [server],
+    stall: stallAround(fsync, server),
     label: t('Slow fsync'),
     verbPhrase,
     verbPhraseForAll: (findings) =>

@@ -10,7 +10,7 @@ import { serverName } from '../../../facts/names.ts';
 import {
   type GcProfile,
   gcProfileOf,
-  gotNoCpu,
+  gotAlmostNoCpu, gotNoCpu,
   isRequestedGc,
   NEARLY_FULL_SHARE,
 } from '../../../facts/pauses/gcProfile.ts';
@@ -110,14 +110,10 @@ function anyJvmSteps(pause: ServerPause, profile: GcProfile | undefined): Steps 
   ];
 }
 
-/** Below this ratio of CPU time to real time, a GC got almost no CPU. */
-const STARVED_SHARE = 0.2;
-
 /** Says that the collector is not to blame for a pause, if the GC log shows that. */
 export async function cpuStarvationSentence(pause: ServerPause): Promise<string | undefined> {
   const profile = await gcProfileOf(pause, pause.server.gcLogs);
-  const { user = 0, system = 0, real = 0 } = profile?.cpu ?? {};
-  return profile && gotNoCpu(profile) && user + system < STARVED_SHARE * real
+  return profile && gotAlmostNoCpu(profile)
     ? t('The JVM got almost no CPU time during this GC.')
     : undefined;
 }

@@ -8,10 +8,12 @@ import { notReading } from './notReading.ts';
 import { slowPing } from './slowPing.ts';
 import { slowSteps } from './slowSteps.ts';
 import { stillSilent } from './stillSilent.ts';
+import { throttled } from './throttled.ts';
 import { unfinishedGc } from './unfinishedGc.ts';
 
 /** Rules for a process that pauses or freezes. */
 export const pauseRules: readonly Rule[] = [
+  throttled,
   gcPause,
   unfinishedGc,
   slowPing,

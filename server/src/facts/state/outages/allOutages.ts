@@ -6,8 +6,8 @@ import { crashLoopStartOf } from '../../kubernetes/crashLoops.ts';
 import type { Dropout } from '../../links/dropouts.ts';
 import { messagesOf } from '../../messages/messages.ts';
 import { findCausingPause } from '../../pauses/causingPause.ts';
-import { isServedAfterExit } from '../../sessions/servedAfterExit.ts';
 import { outagesIn } from '../history/history.ts';
+import { hasServedSince } from '../signs/withSigns.ts';
 import { withExcerptOutages } from './excerptOutages.ts';
 import { isNotableWait, type JoinWait, waitsToJoin } from './joining.ts';
 import { readDropouts, LONG_OUTAGE_MS, MAX_DROPOUT_GAP_MS, outagesShownBy } from './lostConnections.ts';
@@ -40,7 +40,7 @@ export async function findAllOutages(
   const lost = await withExcerptOutages(stated, cluster);
   const all = await mapConcurrently([...lost, ...(await findWaits(lost, cluster))], 1, async (outage) => {
     const isEndInDoubt = outage.isOpen
-      ? isServedAfterExit(cluster)
+      ? await hasServedSince(outage, cluster)
       : await endsInStalledSync(outage, cluster);
     if (!isEndInDoubt) return outage;
     const { isOpen: _isOpen, ...rest } = outage;

@@ -1,0 +1,54 @@
+// Holds the cause of an outage against its effect. No rule does that by itself.
+import { t } from '#translate';
+import { checkThrottling } from '../advice/inspect.ts';
+import { sentences } from '../advice/step.ts';
+import { type Cluster, shortestTimeoutOf } from '../facts/cluster.ts';
+import { isStarved, type Starvation, starvationOf } from '../facts/pauses/starvation.ts';
+import type { DatedOutage } from '../facts/state/history/buildHistory.ts';
+import { STATE_TOLERANCE_MS } from '../facts/state/history/coverage.ts';
+import type { ServerOutage } from '../facts/state/outages/outages.ts';
+import { lengthOf } from '../log/instant.ts';
+import type { Diagnosed, OutageFinding } from './rule.ts';
+import { isLossOfContact, isSlowFsync } from './traits.ts';
+
+/** A pause explains a timeout from this share of it, because the last ping came earlier. */
+const MIN_TIMEOUT_SHARE = 0.5;
+
+/** Lowers a stall to a possible cause if it came too late, was too short, or is itself a symptom. */
+export async function heldAgainstEffect(
+  finding: OutageFinding,
+  { outage, stoppedAt }: DatedOutage,
+  cluster: Cluster,
+): Promise<OutageFinding> {
+  const stall = finding.stall ?? finding.pause;
+  if (!stall || finding.certainty === 'possible') return finding;
+  const cameFirst = stall.from <= stoppedAt + outage.server.pingMs + STATE_TOLERANCE_MS;
+  const isLargeEnough =
+    lengthOf(stall) >= MIN_TIMEOUT_SHARE * shortestTimeoutOf(outage.server) ||
+    finding.pause?.isLowerBound === true ||
+    finding.pause?.isUnfinished === true;
+  const starvation = await starvationOf(outage, cluster);
+  const isSymptom = isStarved(starvation) || (!finding.pause && starvation.repeated.length > 0);
+  return cameFirst && isLargeEnough && !isSymptom ? finding : { ...finding, certainty: 'possible' };
+}
+
+/** Adds too little CPU to the possible causes of an unproven finding, if one sign speaks for it. */
+export async function withCpuSuspect(
+  cause: Diagnosed<OutageFinding>,
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<Diagnosed<OutageFinding>> {
+  const isOpenToDoubt = cause.certainty !== 'proven' || cause.isSymptom || cause.isMechanism;
+  if (!isOpenToDoubt || !(isLossOfContact(cause) || isSlowFsync(cause))) return cause;
+  const sign = onlySignOf(await starvationOf(outage, cluster));
+  if (!sign) return cause;
+  return {
+    ...cause,
+    detail: sentences(cause.detail, t('It may have had too little CPU time.'), sign.text),
+    evidence: [...cause.evidence, sign.evidence],
+    fix: (deployment, servers) => [checkThrottling(outage.server), cause.fix(deployment, servers)],
+  };
+}
+
+const onlySignOf = (starvation: Starvation): Starvation['quota'] =>
+  isStarved(starvation) ? undefined : (starvation.repeated[0] ?? starvation.quota);

@@ -1,0 +1,145 @@
+// The signs that a server got too little CPU time. A single freeze can leave one slow step, one slow GC and unread
+// packets all at once, so those count as one sign.
+import { t } from '#translate';
+import { cachedAsync } from '../../log/cached.ts';
+import { instant, type Interval, lengthOf, shift } from '../../log/instant.ts';
+import { formatDuration } from '../../protocol/spans.ts';
+import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
+import type { Action } from '../actions/action.ts';
+import type { Cluster, Server } from '../cluster.ts';
+import { asEvidence, asTimeMark, type Evidence, lineLocationOf, lineOfRole } from '../evidence.ts';
+import { excerptFrom, type ExcerptRecord } from '../excerpts/excerptRecords.ts';
+import { stepsWithoutWait } from '../excerpts/slowSteps.ts';
+import { directionEvidence, trafficOf } from '../links/traffic/traffic.ts';
+import { serverName } from '../names.ts';
+import { isInOwnLog, outagesOf, type ServerOutage } from '../state/outages/outages.ts';
+import { findScheduledBursts } from './bursts.ts';
+import { findCausingPause } from './causingPause.ts';
+import { gcProfileOf, gotAlmostNoCpu } from './gcProfile.ts';
+import { gcPausesOf } from './serverPauses.ts';
+
+export interface CpuSign {
+  /** A sentence about the server. */
+  readonly text: string;
+  readonly evidence: Evidence | undefined;
+}
+
+export interface Starvation {
+  /** What shows that it was held up again and again. */
+  readonly repeated: readonly CpuSign[];
+  /** What a single freeze would leave too. */
+  readonly single: CpuSign | undefined;
+  /** The command that gave ZooKeeper less than one core. */
+  readonly quota: CpuSign | undefined;
+}
+
+/** Lists the independent signs, the most telling first. */
+export const signsOf = ({ repeated, single, quota }: Starvation): CpuSign[] =>
+  [...repeated, single, quota].filter((sign) => sign !== undefined);
+
+/** Whether two signs show that a server was starved. */
+export const isStarved = (starvation: Starvation): boolean => signsOf(starvation).length >= 2;
+
+/** A server that rejoins sooner has run well enough. */
+const MIN_OUTAGE_MS = 2 * SECOND_MS;
+const MAX_READ_MS = 2 * MINUTE_MS;
+const MIN_SLOW_STEP_MS = SECOND_MS;
+
+/** Finds the signs of too little CPU time around the start of an outage. */
+export const starvationOf = cachedAsync(async (outage: ServerOutage, cluster: Cluster): Promise<Starvation> => {
+  const { server, from, to, nextRole } = outage;
+  if (nextRole.role !== 'looking' && !outage.stall) return { repeated: [], single: undefined, quota: undefined };
+  // A starved server may rejoin for a moment, and be dropped again.
+  const span = { from, to: instant(Math.min(to + 2 * server.timeoutMs, from + MAX_READ_MS)) };
+  const records =
+    isInOwnLog(outage) && to - from >= MIN_OUTAGE_MS ? await recordsOfProcess(outage, span, cluster) : [];
+  const steps = slowStepSigns(records, server);
+  const gcs = await slowGcSigns(server, { from: shift(from, -2 * server.timeoutMs), to: span.to });
+  const lists = [steps, gcs];
+  const repeated = [burstSign(records, outage), ...lists.map((signs) => signs.length > 1 && signs[0])];
+  const single = lists.find((signs) => signs.length === 1)?.[0] ?? (await unreadSign(outage, cluster));
+  const found = { repeated: repeated.filter((sign) => !!sign), single, quota: undefined };
+  const hasStalled = signsOf(found).length > 0 || (await findCausingPause(outage, cluster)) !== undefined;
+  return hasStalled ? { ...found, quota: await quotaSign(outage, cluster) } : found;
+});
+
+/** Reads the records from the loss of a role, until the span or the process ends. */
+async function recordsOfProcess(
+  { server, nextRole }: ServerOutage,
+  { to }: Interval,
+  cluster: Cluster,
+): Promise<ExcerptRecord[]> {
+  const isPast = ({ at, kind }: ExcerptRecord): boolean => at > to || kind === 'process-started';
+  const records = await excerptFrom(server, await lineOfRole(nextRole, cluster), isPast);
+  return records.filter((record) => !isPast(record));
+}
+
+function burstSign(records: readonly ExcerptRecord[], { server, to }: ServerOutage): CpuSign | undefined {
+  const bursts = findScheduledBursts(records);
+  const [, second] = bursts;
+  // A server that rejoins at once after each of several faults also logs in bursts.
+  if (!second || second.at > to) return undefined;
+  return {
+    text: t('It logged only in short bursts at fixed times, as a throttled process does.'),
+    evidence: asTimeMark(second, t('one of {0} bursts in the log of {1}', bursts.length, serverName(server))),
+  };
+}
+
+/** Lists the slow steps, the slowest first. */
+const slowStepSigns = (records: readonly ExcerptRecord[], server: Server): CpuSign[] =>
+  stepsWithoutWait(records, MIN_SLOW_STEP_MS)
+    .sort((a, b) => b.ms - a.ms)
+    .map(({ after, ms }) => ({
+      text: t('It needed {0} for a step that takes milliseconds.', formatDuration(ms)),
+      evidence: asEvidence(after, t('{0} needed {1} for one step', serverName(server), formatDuration(ms))),
+    }));
+
+/** Lists the GCs that got almost no CPU time, the longest first. */
+async function slowGcSigns(server: Server, span: Interval): Promise<CpuSign[]> {
+  const signs: CpuSign[] = [];
+  for (const pause of (await gcPausesOf(server, span)).sort((a, b) => lengthOf(b) - lengthOf(a))) {
+    const profile = await gcProfileOf(pause, server.gcLogs);
+    if (!profile || !gotAlmostNoCpu(profile)) continue;
+    const length = formatDuration(lengthOf(pause));
+    signs.push({
+      text: t('A GC of {0} got almost no CPU time.', length),
+      evidence: asEvidence(pause.location, t('a GC of {0} took {1}', serverName(server), length)),
+    });
+  }
+  return signs;
+}
+
+async function unreadSign(outage: ServerOutage, cluster: Cluster): Promise<CpuSign | undefined> {
+  const [way] = (await trafficOf(outage, cluster))?.directions ?? [];
+  if (way?.to !== outage.server || (way.outcome !== 'unread' && way.sign !== 'no-reply')) return undefined;
+  return { text: t('Its host still acknowledged packets.'), evidence: directionEvidence(way) };
+}
+
+const QUOTA = /\bCPUQuota=(?<percent>[\d.]*)|\s--cpus[= ](?<cores>[\d.]+)/;
+const NAMES_ZOOKEEPER = /zookeeper|\b(?:zk|zoo)/i;
+
+/** Finds the last command that set the CPU quota of ZooKeeper's unit or container, if that is below one core. */
+async function quotaSign({ server, from }: ServerOutage, cluster: Cluster): Promise<CpuSign | undefined> {
+  const setBy = from - server.timeoutMs / 2;
+  const command = (await quotaCommandsOf(server, cluster)).findLast(({ at }) => at <= setBy);
+  const setting = QUOTA.exec(command?.what ?? '');
+  const { percent, cores } = setting?.groups ?? {};
+  // An empty value or 0 removes the quota.
+  const share = cores === undefined ? Number(percent) / 100 : Number(cores);
+  if (!command || !setting || share === 0 || !(share < 1)) return undefined;
+  return {
+    text: t('A command had limited it to {0}% of one core.', Math.ceil(100 * share)),
+    evidence: {
+      ...lineLocationOf(command),
+      title: t('the CPU quota of {0} was set', serverName(server)),
+      // The rest of the command may hold a secret.
+      quote: { text: setting[0].trim(), node: server.node, instant: instant(command.at) },
+    },
+  };
+}
+
+const quotaCommandsOf = cachedAsync(async (server: Server, cluster: Cluster): Promise<Action[]> => {
+  const starts = outagesOf(server).map(({ from }) => from);
+  const actions = (await cluster.actionsOnHostOf?.(server, starts)) ?? [];
+  return actions.filter(({ what }) => QUOTA.test(what) && NAMES_ZOOKEEPER.test(what));
+});
