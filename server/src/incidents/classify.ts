@@ -3,12 +3,12 @@ import type { Cluster, Server } from '../facts/cluster.ts';
 import type { Rollout } from '../facts/kubernetes/rollouts.ts';
 import { lacksQuorumWithout } from '../facts/quorum.ts';
 import { absenceOf } from '../facts/state/history/absence.ts';
+import type { Margin } from '../facts/state/history/margin.ts';
 import { peerReportOf } from '../facts/state/outages/outages.ts';
 import { countBelow } from '../log/bisect.ts';
 import { instant, type Interval } from '../log/instant.ts';
 import type { Writer } from '../protocol/correlation.ts';
 import type { OutageGroup } from './groupOutages.ts';
-import { splitOffLateReturns } from './lateReturns.ts';
 
 /** An incident with what the history shows about writes meanwhile, before its texts are built. */
 export interface DiagnosedIncident extends GroupedIncident {
@@ -24,6 +24,8 @@ export interface DiagnosedIncident extends GroupedIncident {
   readonly areWritesStopped: boolean;
   /** True if a later incident cost the quorum, or may have, before this one was over. */
   readonly isQuorumLostLater: boolean;
+  /** Set on the last incident that is not over, if one more failure would stop writes. */
+  readonly margin?: Margin | undefined;
   /** The servers whose fsyncs held up writes, or stalled together with that of the first server. */
   readonly stalledServers?: readonly Server[];
 }
@@ -65,9 +67,7 @@ export interface GroupedIncident extends Interval {
 
 /** Turns groups of outages into incidents, in time order. */
 export function incidentsFrom(groups: readonly OutageGroup[], cluster: Cluster): GroupedIncident[] {
-  const separate = groups
-    .flatMap((group) => splitOffLateReturns(group, cluster))
-    .sort((a, b) => a.from - b.from);
+  const separate = groups.toSorted((a, b) => a.from - b.from);
   // An excerpt may end before it shows what became of the leader.
   const reportable = cluster.coverage.isSparse ? separate : separate.filter(isReportable);
   const starts = reportable.map(({ from }) => from).sort((a, b) => a - b);

@@ -15,7 +15,7 @@ import type { Statement } from '../protocol/statements.ts';
 import type { Title } from '../protocol/title.ts';
 import type { DiagnosedIncident, GroupedIncident } from './classify.ts';
 import { dropoutSentences, isPlainDropout } from './dropoutTexts.ts';
-import { type Impact, quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
+import { type Impact, marginText, quorumImpact, recoveryImpact, withoutRedundant } from './impactTexts.ts';
 import { exitDuringOutageText, joinFailureOf, otherFaultStatements } from './joinFailureTexts.ts';
 import { lostQuorumHeadline } from './lostQuorum.ts';
 import { mainCauseOf, repairOf } from './mainCause.ts';
@@ -94,6 +94,7 @@ export function incidentTexts(incident: DiagnosedIncident, cluster: Cluster): In
         t('Kubernetes kept restarting the container, and the logs of its first attempts are gone.'),
     ),
     ...parts.map((part) => statementOf(part, !(isSparse && part.isUnknown))),
+    ...asStatements('impact', marginText(incident)),
     ...asStatements('detail', busiestWriter && writerText(busiestWriter)),
     ...unknownStatements(incident, isEndUnknown, isSparse),
   ];

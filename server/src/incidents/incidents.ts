@@ -26,6 +26,7 @@ import { containerNotes } from './containerNotes.ts';
 import { findExpiredSessions, type ExpiredSessions } from './expiredSessions.ts';
 import { groupOutages, type OutageGroup } from './groupOutages.ts';
 import { joinToCauses } from './joinToCauses.ts';
+import { splitOffLateReturns } from './lateReturns.ts';
 import { notJoinedIncidents } from './notJoined.ts';
 import { withPlannedWork } from './plannedWork.ts';
 import { withoutRepeats } from './repeatedOutages.ts';
@@ -170,7 +171,8 @@ async function analyse(
   allGroups.sort((a, b) => a.from - b.from);
   const { groups, waits } = withoutRepeats(allGroups, joined.waits);
   await yielder.yieldIfDue();
-  const losses = await withWriters(incidentsFrom(groups, cluster), cluster);
+  const separate = await mapConcurrently(groups, 1, (group) => splitOffLateReturns(group, cluster));
+  const losses = await withWriters(incidentsFrom(separate.flat(), cluster), cluster);
   const incidents = [...losses, ...notJoinedIncidents(waits, cluster)];
   incidents.sort((a, b) => a.from - b.from);
   return {

@@ -1,10 +1,17 @@
 // What cost a server its leader does not explain why it stays out while the others have a new one.
 import { t } from '#translate';
-import type { DiagnosedOutage } from '../diagnosis/rule.ts';
+import { takeThreadDump } from '../advice/collect.ts';
+import { restartIfStillOut, startUnlessStopIntended } from '../advice/restart.ts';
+import type { Advice } from '../advice/step.ts';
+import { type DiagnosedOutage, firstAtFault } from '../diagnosis/rule.ts';
+import { stopped } from '../diagnosis/rules/ended/stopped.ts';
 import { lostConnection } from '../diagnosis/rules/unknown/lostConnection.ts';
 import { isNetworkFault } from '../diagnosis/traits.ts';
 import { type Cluster, isVoter } from '../facts/cluster.ts';
-import { isInOwnLog } from '../facts/state/outages/outages.ts';
+import { endInGcLog } from '../facts/ends/processEnd.ts';
+import { asEvidence } from '../facts/evidence.ts';
+import { formatServerList } from '../facts/names.ts';
+import { isQuorumWithout } from '../facts/quorum.ts';
 import { leaderDuring } from '../facts/state/roles/leaders.ts';
 import { periodsBegunIn } from '../facts/state/roles/periods.ts';
 import { instant } from '../log/instant.ts';
@@ -14,43 +21,91 @@ import type { OutageGroup } from './groupOutages.ts';
 const MAX_TIMEOUTS_TO_REJOIN = 3;
 
 /** Gives a group of its own to each server that stayed out long after the rest of its side had rejoined. */
-export function splitOffLateReturns(group: OutageGroup, cluster: Cluster): OutageGroup[] {
+export async function splitOffLateReturns(group: OutageGroup, cluster: Cluster): Promise<OutageGroup[]> {
   const faults = group.outages.filter(({ isOwnFault }) => isOwnFault);
   if (cluster.coverage.isSparse || faults.length === 0) return [group];
-  const late = group.outages.filter(
-    (outage) => staysOutUnexplained(outage, cluster) && !faults.some((fault) => mayShareFault(outage, fault)),
+  const late = group.outages.filter((outage) =>
+    outage.isOwnFault
+      ? hasLaterFault(outage, group, cluster)
+      : staysOutUnexplained(outage, cluster) && !faults.some((fault) => mayShareFault(outage, fault)),
   );
   const others = group.outages.filter((outage) => !late.includes(outage));
   const returns = others.flatMap(({ isOwnFault, isOpen, to }) => (isOwnFault || isOpen ? [] : to));
   if (late.length === 0 || returns.length === 0) return [group];
-  const rejoinedAt = Math.min(...returns);
-  return [
-    { ...group, outages: others, to: instant(Math.max(...others.map(({ to }) => to))) },
-    ...late.map((outage) => ({
+  const electedAt = Math.min(...returns);
+  const ends = others.flatMap(({ to, isOpen, server }) => (isOpen || to - electedAt > server.timeoutMs ? [] : to));
+  const rejoinedAt = Math.max(...ends);
+  const groups: OutageGroup[] = [{ ...group, outages: others, to: instant(Math.max(...others.map(({ to }) => to))) }];
+  for (const outage of late)
+    groups.push({
       from: instant(Math.max(outage.from, rejoinedAt)),
-      to: outage.to,
-      outages: [asOwnFault(outage)],
-    })),
-  ];
+      to: instant(Math.max(outage.to, rejoinedAt)),
+      outages: [outage.isOwnFault ? outage : await asOwnFault(outage)],
+    });
+  return groups;
 }
 
+/** Whether the others had a leader for longer than a running server needs to find it. */
+function staysOut(outage: DiagnosedOutage, cluster: Cluster): boolean {
+  const { server, from, to, isOpen, isEndUnknown } = outage;
+  if (isEndUnknown || !isVoter(server) || server.logs.length === 0) return false;
+  const span = { from, to: (isOpen ? cluster.span?.to : undefined) ?? to };
+  const minMs = hasEnded(outage) ? 0 : MAX_TIMEOUTS_TO_REJOIN * server.timeoutMs;
+  return leaderDuring(span, minMs, cluster) !== undefined;
+}
+
+const hasEnded = ({ server, isOpen }: DiagnosedOutage): boolean =>
+  isOpen === true && server.periods.at(-1)?.role === 'down';
+
 function staysOutUnexplained(outage: DiagnosedOutage, cluster: Cluster): boolean {
-  const { server, isOwnFault, isEndUnknown, joinFailure } = outage;
-  const hasKeptRunning = periodsBegunIn(server, 'starting', outage).length === 0;
-  const isUnexplained = !isOwnFault && joinFailure?.isSymptom === true && hasKeptRunning;
-  if (!isUnexplained || isEndUnknown || !isVoter(server) || !isInOwnLog(outage)) return false;
-  return leaderDuring(outage, MAX_TIMEOUTS_TO_REJOIN * server.timeoutMs, cluster) !== undefined;
+  const { server, isOpen, joinFailure } = outage;
+  const wasRestarted = periodsBegunIn(server, 'starting', outage).length > 0;
+  const isUnexplained = joinFailure ? joinFailure.isSymptom : isOpen;
+  return isUnexplained === true && !wasRestarted && staysOut(outage, cluster);
+}
+
+/** Whether a server hardly ran when the others elected a leader, for a fault that has nothing to do with theirs. */
+function hasLaterFault(outage: DiagnosedOutage, { outages }: OutageGroup, cluster: Cluster): boolean {
+  const first = firstAtFault(outages);
+  const atFault = outages.flatMap(({ server, isOwnFault }) => (isOwnFault ? server : []));
+  return (
+    outage.server !== first.server &&
+    outage.cause.kind === 'stood-still' &&
+    first.cause.kind !== 'stood-still' &&
+    outage.to - first.to > outage.server.timeoutMs &&
+    isQuorumWithout(atFault, outage.from, cluster) &&
+    staysOut(outage, cluster)
+  );
 }
 
 /** Whether a server stayed out no longer than one that was cut off, and so may have been on its side. */
-const mayShareFault = ({ to, server }: DiagnosedOutage, fault: DiagnosedOutage): boolean =>
-  fault.server === server || (isNetworkFault(fault.cause) && Math.abs(to - fault.to) <= server.timeoutMs);
+const mayShareFault = (outage: DiagnosedOutage, fault: DiagnosedOutage): boolean =>
+  fault.server === outage.server ||
+  (isNetworkFault(fault.cause) &&
+    (fault.isOpen === true || (!outage.isOpen && Math.abs(outage.to - fault.to) <= outage.server.timeoutMs)));
 
-function asOwnFault({ joinFailure, ...outage }: DiagnosedOutage): DiagnosedOutage {
-  const { server, cause } = outage;
+async function asOwnFault(diagnosed: DiagnosedOutage): Promise<DiagnosedOutage> {
+  const { joinFailure, ...outage } = diagnosed;
+  const { server, cause, lostRole } = outage;
+  const exit = hasEnded(diagnosed) ? await endInGcLog(server, lostRole, outage) : undefined;
+  const own = { ...outage, isOwnFault: true };
+  if (typeof exit === 'object')
+    return {
+      ...own,
+      cause: {
+        id: stopped.id,
+        kind: stopped.kind,
+        certainty: 'proven',
+        servers: [server],
+        label: t('Stopped'),
+        verbPhrase: t('lost the leader, and was then stopped'),
+        fix: startUnlessStopIntended,
+        evidence: [asEvidence(exit, t('stopped: the GC log shows a clean JVM shutdown'))],
+        plannedRestart: 'yes',
+      },
+    };
   return {
-    ...outage,
-    isOwnFault: true,
+    ...own,
     cause: {
       id: lostConnection.id,
       kind: lostConnection.kind,
@@ -59,8 +114,16 @@ function asOwnFault({ joinFailure, ...outage }: DiagnosedOutage): DiagnosedOutag
       servers: [server],
       label: t('Stayed out'),
       verbPhrase: t('lost the leader, and stayed out after the other servers had rejoined'),
-      fix: (joinFailure ?? cause).fix,
+      fix: joinFailure?.fix ?? checkProcess,
       evidence: cause.evidence,
     },
   };
 }
+
+const checkProcess: Advice = (deployment, servers) => [
+  takeThreadDump(
+    t('Check whether the process of {0} still runs. If it does not answer, take a thread dump.', formatServerList(servers)),
+    servers,
+  ),
+  restartIfStillOut(deployment, servers),
+];

@@ -2,6 +2,7 @@ import { isSlowFsync } from '../diagnosis/traits.ts';
 import { isPartlyLogged, isVoter, type Server } from '../facts/cluster.ts';
 import { STATE_TOLERANCE_MS } from '../facts/state/history/coverage.ts';
 import { type History, type Phase, outagesIn, runsWhere } from '../facts/state/history/history.ts';
+import { lastMarginOf } from '../facts/state/history/margin.ts';
 import { isLongSearch, peerReportOf } from '../facts/state/outages/outages.ts';
 import { countBelow } from '../log/bisect.ts';
 import { type Span, totalMs } from '../log/instant.ts';
@@ -28,6 +29,7 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
     (incident) =>
       incident.kind === 'quorum-lost' && history.phasesIn(incident).some(({ quorum }) => quorum === 'no'),
   );
+  const lastOpen = incidents.findLast(({ outages }) => outages.some(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown));
   return incidents.map((incident): DiagnosedIncident => {
     const { from, to, kind, primary, outages } = incident;
     const later = incidents.slice(countBelow(starts, from + 1), countBelow(starts, to));
@@ -73,6 +75,7 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
       noWrites,
       noWritesMs: isQuorumUnknown ? 0 : noWrites.atMostMs,
       isQuorumUnknown,
+      margin: incident === lastOpen ? lastMarginOf(history) : undefined,
       stalledServers: [
         ...new Set([
           ...own.flatMap(({ stalled = [] }) => stalled),

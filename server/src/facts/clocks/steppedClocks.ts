@@ -34,6 +34,12 @@ export const stepsBackOf = cachedAsync(async ({ logs, coverage, omissions }: Ser
   return steps.flat().filter(({ from, to }) => to - from > STATE_TOLERANCE_MS);
 });
 
+/** Whether a span has times that a host's captures show twice, although its server's log is corrected. */
+export function isNearStepBack({ logs }: Server, { from, to }: Span): boolean {
+  const { after = NaN, byMs = 0 } = logs[0]?.clock.error?.correctedStep ?? {};
+  return byMs < 0 && after + byMs <= to && from <= after - byMs;
+}
+
 /**
  * Ends a server's roles and messages at a step of its clock in the last minutes of its log. The logs of its peers then
  * show what became of it.

@@ -9,6 +9,7 @@ import { withMachineZoneChecked } from './machineZone.ts';
 import { withMacOffsetsAssumed } from './macOffsets.ts';
 import { withoutUnseenChanges, withSeasons } from './seasons.ts';
 import { clockOfUnfolded, resolveRepeatedHours } from './unfold.ts';
+import { withoutStepBack } from './unfoldSteps.ts';
 import { withZonesByTransactions } from './zoneByTransactions.ts';
 import { clocksOf, type ServerOfLog } from './zones.ts';
 
@@ -95,13 +96,18 @@ export async function resolveClocks(
 ): Promise<{ logs: readonly LogFile[]; clocks: ReadonlyMap<string, Clock> }> {
   const clocks = await findZones(logs, settings, { servers, ...control });
   const unfolded = await resolveRepeatedHours(logs, clocks, control);
-  if (unfolded === logs) return { logs, clocks: withErrors(clocks, errors) };
-  const unfoldedClocks = new Map(clocks);
+  if (unfolded === logs && !errors?.size) return { logs, clocks };
+  const resolved = new Map(clocks);
+  const all: LogFile[] = [];
   for (const [index, log] of unfolded.entries()) {
-    const clock = clocks.get(log.uri);
-    if (clock && log !== logs[index]) unfoldedClocks.set(log.uri, clockOfUnfolded(log, clock));
+    const zoned = clocks.get(log.uri);
+    const clock = zoned && log !== logs[index] ? clockOfUnfolded(log, zoned) : zoned;
+    const error = errors?.get(log.uri);
+    const restamped = clock && (await withoutStepBack(log, clock, error?.correctedStep));
+    if (clock) resolved.set(log.uri, error ? correctedClock(clock, error, restamped !== undefined) : clock);
+    all.push(restamped ?? log);
   }
-  return { logs: unfolded, clocks: withErrors(unfoldedClocks, errors) };
+  return { logs: all.every((log, index) => log === logs[index]) ? logs : all, clocks: resolved };
 }
 
 /** Finds the time zone of each log from all evidence, by URI. Rejects with the signal's reason. */

@@ -16,7 +16,7 @@ export const clockStep: Rule = {
   doc: {
     title: 'The clock of a server stepped',
     evidence:
-      "The server logs `Committing global session` at least 5 s earlier or later than before, compared with the other servers. Or its messages in elections and joins show such a change. Or the dates in its GC log leap against the JVM's uptime. A constant offset and a daylight saving change are no steps.",
+      "chronyd or ntpd logs a step of 3 s or more. Or the server logs `Committing global session` at least 5 s earlier or later than before, compared with the other servers. Or its messages in elections and joins show such a change. Or the dates in its GC log leap against the JVM's uptime. A constant offset and a daylight saving change are no steps.",
     lookalike:
       'A suspended virtual machine, whose dates leap too. The server then loses its role as it resumes. On macOS, and for a single server on an unknown system, a leap forward of a minute or more counts as sleep.',
     fix: 'Let NTP or chrony slew the clock instead of stepping it: limit `makestep` to the first updates after boot, or run `ntpd -x`. Remove `ntpdate` jobs, and turn off time sync by the hypervisor.',
@@ -36,7 +36,7 @@ export const clockStep: Rule = {
       const from = await timeOf(first, server);
       // A step larger than the server's timeout cannot be network delay, because the leader would have
       // dropped a follower that lagged so much.
-      const isProven = first.source !== 'uptime' && Math.abs(first.byMs) > server.timeoutMs;
+      const isProven = first.source === 'time daemon' || (first.source !== 'uptime' && Math.abs(first.byMs) > server.timeoutMs);
       problems.push({
         certainty: isProven ? 'proven' : 'likely',
         servers: [server],
@@ -49,7 +49,7 @@ export const clockStep: Rule = {
           ),
           verifyLogsAreClean(),
         ],
-        evidence: await evidenceOf(first, cluster),
+        evidence: await evidenceOf(first, server, from, cluster),
         from,
         to: instant(Math.max(from, await timeOf(last, server))),
         count: steps.length,
@@ -99,9 +99,13 @@ function effectSentence(step: ServerStep): string {
     : t('Its times are corrected here, except around the step.');
 }
 
-async function evidenceOf(step: ServerStep, cluster: Cluster): Promise<(Evidence | undefined)[]> {
+async function evidenceOf(step: ServerStep, { node }: Server, at: Instant, cluster: Cluster): Promise<(Evidence | undefined)[]> {
   if (step.source === 'uptime')
     return [asEvidence(step.location, t("the date leaps against the JVM's uptime"))];
+  if (step.logged) {
+    const { text, ...location } = step.logged;
+    return [{ ...location, title: t('the time daemon stepped the clock'), quote: { text, node, instant: at } }];
+  }
   const [first, second] = await stepLines(step, cluster);
   if (step.source === 'messages')
     return [

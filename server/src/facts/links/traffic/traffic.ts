@@ -4,7 +4,7 @@ import { cached } from '../../../log/cached.ts';
 import { lengthOf } from '../../../log/instant.ts';
 import type { TrafficOutcome } from '../../../protocol/traffic.ts';
 import { MINUTE_MS, SECOND_MS } from '../../../protocol/units.ts';
-import { stepsBackOf } from '../../clocks/steppedClocks.ts';
+import { isNearStepBack, stepsBackOf } from '../../clocks/steppedClocks.ts';
 import type { Cluster, Server } from '../../cluster.ts';
 import { asEvidence, type Evidence } from '../../evidence.ts';
 import { serverName } from '../../names.ts';
@@ -102,7 +102,7 @@ async function ambiguousEndsOf({ servers, timeout }: LostLink): Promise<End[]> {
     const { clockSteppedAt = Infinity } = servers[end];
     const steps = await stepsBackOf(servers[end]);
     const isShownTwice = steps.some(({ from, to }) => from <= timeout.to && timeout.from <= to);
-    if (isShownTwice || clockSteppedAt < timeout.to) ends.push(end);
+    if (isShownTwice || isNearStepBack(servers[end], timeout) || clockSteppedAt < timeout.to) ends.push(end);
   }
   return ends;
 }

@@ -7,14 +7,17 @@ import type { Cluster, Server } from '../../cluster.ts';
 import { jvmLivesOf } from '../../ends/lastSeen.ts';
 import { silenceAt } from '../../pauses/logSilences.ts';
 import type { ServerOutage } from '../outages/outages.ts';
+import { isGap } from '../roles/periods.ts';
 import { signsThat, type Witnesses } from './signs.ts';
 
 /** In an ensemble, the other servers notice an end. So this concerns only a server that runs alone. */
 export async function withSigns(server: Server, witnesses: Witnesses): Promise<Server> {
   if (witnesses.ensemble.members.length > 1) return server;
   const periods: RolePeriod[] = [];
-  for (const period of await withFirstProcess(server, witnesses))
+  for (const period of await withFirstProcess(server, witnesses)) {
+    periods.push(...(await stopBefore(period, periods.at(-1), server, witnesses)));
     periods.push(...(period.role === 'standalone' ? await withoutAbsences(period, server, witnesses) : [period]));
+  }
   return { ...server, periods };
 }
 
@@ -40,6 +43,18 @@ async function withFirstProcess(server: Server, witnesses: Witnesses): Promise<r
       note: t('a second process was started during this time and failed because the port was in use'),
     },
   ];
+}
+
+/** Marks the moment at which a run ended, if its JVM exited just where no log goes on. */
+async function stopBefore(
+  gap: RolePeriod,
+  run: RolePeriod | undefined,
+  server: Server,
+  witnesses: Witnesses,
+): Promise<RolePeriod[]> {
+  if (run?.role !== 'standalone' || !isGap(gap)) return [];
+  const [exit] = await signsThat('ended', server, { from: gap.from, to: gap.from }, witnesses);
+  return exit === undefined ? [] : [{ role: 'down', from: exit, to: exit, note: t('stopped: the GC log shows a clean JVM shutdown') }];
 }
 
 /** Cuts out of a run each silence of its log in which its JVM ended, or its port refused. */
