@@ -43,4 +43,6 @@ const longestOf = (findings: readonly Paused[]): OutageFinding['pause'] =>
 export const silenceSuspects = (hasGcLog: boolean): string =>
   hasGcLog
     ? t('a freeze of the process or its host, too little CPU, a blocked thread, or a stalled link')
-    : t('a freeze of the process or its host, too little CPU, a GC pause, a blocked thread, or a stalled link');
+    : t(
+        'a freeze of the process or its host, too little CPU, a GC pause, a blocked thread, or a stalled link',
+      );

@@ -139,7 +139,9 @@ export async function readCluster(
     };
     return withRunTimeouts(await withQuietRuns(server, node), { tickTime, syncLimit });
   });
-  const witnessed = await mapConcurrently(logged, 1, (server) => withSigns(server, { servers: logged, ensemble }));
+  const witnessed = await mapConcurrently(logged, 1, (server) =>
+    withSigns(server, { servers: logged, ensemble }),
+  );
   const joined = await withJoinsSeenByLeader(
     await withoutSteppedEnds(await withoutStaleSyncs(witnessed), ensemble),
   );

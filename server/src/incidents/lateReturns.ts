@@ -33,9 +33,13 @@ export async function splitOffLateReturns(group: OutageGroup, cluster: Cluster):
   const returns = others.flatMap(({ isOwnFault, isOpen, to }) => (isOwnFault || isOpen ? [] : to));
   if (late.length === 0 || returns.length === 0) return [group];
   const electedAt = Math.min(...returns);
-  const ends = others.flatMap(({ to, isOpen, server }) => (isOpen || to - electedAt > server.timeoutMs ? [] : to));
+  const ends = others.flatMap(({ to, isOpen, server }) =>
+    isOpen || to - electedAt > server.timeoutMs ? [] : to,
+  );
   const rejoinedAt = Math.max(...ends);
-  const groups: OutageGroup[] = [{ ...group, outages: others, to: instant(Math.max(...others.map(({ to }) => to))) }];
+  const groups: OutageGroup[] = [
+    { ...group, outages: others, to: instant(Math.max(...others.map(({ to }) => to))) },
+  ];
   for (const outage of late)
     groups.push({
       from: instant(Math.max(outage.from, rejoinedAt)),
@@ -122,7 +126,10 @@ async function asOwnFault(diagnosed: DiagnosedOutage): Promise<DiagnosedOutage> 
 
 const checkProcess: Advice = (deployment, servers) => [
   takeThreadDump(
-    t('Check whether the process of {0} still runs. If it does not answer, take a thread dump.', formatServerList(servers)),
+    t(
+      'Check whether the process of {0} still runs. If it does not answer, take a thread dump.',
+      formatServerList(servers),
+    ),
     servers,
   ),
   restartIfStillOut(deployment, servers),

@@ -29,7 +29,9 @@ export function withImpact(incidents: readonly GroupedIncident[], history: Histo
     (incident) =>
       incident.kind === 'quorum-lost' && history.phasesIn(incident).some(({ quorum }) => quorum === 'no'),
   );
-  const lastOpen = incidents.findLast(({ outages }) => outages.some(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown));
+  const lastOpen = incidents.findLast(({ outages }) =>
+    outages.some(({ isOpen, isEndUnknown }) => isOpen && !isEndUnknown),
+  );
   return incidents.map((incident): DiagnosedIncident => {
     const { from, to, kind, primary, outages } = incident;
     const later = incidents.slice(countBelow(starts, from + 1), countBelow(starts, to));

@@ -60,7 +60,8 @@ export const dataBugs: readonly BugDefinition[] = [
     id: 'ZOOKEEPER-3863',
     fixedIn: ['3.7.0'],
     causes: ['data-damaged/diverged'],
-    summary: () => t('A server in read-only mode also expires the sessions of clients that use other servers.'),
+    summary: () =>
+      t('A server in read-only mode also expires the sessions of clients that use other servers.'),
     doc: {
       signature: '`Expiring session` after `Read-only server started`',
       workaround: 'Resync that server. Until the upgrade, leave `readonlymode.enabled` off',

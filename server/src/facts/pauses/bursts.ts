@@ -24,7 +24,9 @@ export function findScheduledBursts(records: readonly ExcerptRecord[]): ExcerptR
   const series = shortBurstsIn(records.toSorted((a, b) => a.at - b.at));
   const inPhase = series
     .flatMap((bursts) => runsOf(bursts, hasSamePhase))
-    .filter((run) => run.length >= MIN_IN_PHASE && countPools(run.map(([first]) => first)) >= MIN_POOLS_IN_PHASE);
+    .filter(
+      (run) => run.length >= MIN_IN_PHASE && countPools(run.map(([first]) => first)) >= MIN_POOLS_IN_PHASE,
+    );
   // Equal gaps arise by chance, unless the work of several threads had piled up each time.
   const atSameGap = series
     .flatMap((bursts) => runsOf(bursts, hasSameGap))
@@ -47,7 +49,10 @@ function shortBurstsIn(records: readonly ExcerptRecord[]): Burst[][] {
   return series;
 }
 
-function runsOf(bursts: readonly Burst[], continues: (starts: readonly number[], at: number) => boolean): Burst[][] {
+function runsOf(
+  bursts: readonly Burst[],
+  continues: (starts: readonly number[], at: number) => boolean,
+): Burst[][] {
   const runs: Burst[][] = [];
   let starts: number[] = [];
   for (const burst of bursts) {

@@ -265,6 +265,15 @@ function foundLearnersGone(server: Server, at: Instant, cluster: Cluster): boole
   const gone = cluster.members.filter(({ myid }) =>
     losses.some(({ learnerId }) => myid !== undefined && learnerId === myid),
   );
+  // A follower of a frozen leader times out. One that lost its connection otherwise shows that the leader ran.
+  const hasLostOtherwise = (learner: Server): boolean =>
+    troublesBetween(learner, { from: shift(at, -server.pingMs), to: shift(at, server.pingMs) }).some(
+      ({ category }) => category === 'leader-hung-up',
+    ) && !timedOutAt(learner, shift(at, -server.pingMs));
+  const closers = gone.filter(({ myid }) =>
+    losses.some(({ category, learnerId }) => category === 'learner-hung-up' && learnerId === myid),
+  );
+  if (closers.length > 0 && closers.every(hasLostOtherwise)) return false;
   const hasSteppedDown = periodAt(server, shift(at, server.timeoutMs))?.role !== 'leading';
   return (
     losses.some(({ category, lacksAck }) => category === 'learner-silence' && !lacksAck) &&

@@ -46,22 +46,25 @@ const MAX_READ_MS = 2 * MINUTE_MS;
 const MIN_SLOW_STEP_MS = SECOND_MS;
 
 /** Finds the signs of too little CPU time around the start of an outage. */
-export const starvationOf = cachedAsync(async (outage: ServerOutage, cluster: Cluster): Promise<Starvation> => {
-  const { server, from, to, nextRole } = outage;
-  if (nextRole.role !== 'looking' && !outage.stall) return { repeated: [], single: undefined, quota: undefined };
-  // A starved server may rejoin for a moment, and be dropped again.
-  const span = { from, to: instant(Math.min(to + 2 * server.timeoutMs, from + MAX_READ_MS)) };
-  const records =
-    isInOwnLog(outage) && to - from >= MIN_OUTAGE_MS ? await recordsOfProcess(outage, span, cluster) : [];
-  const steps = slowStepSigns(records, server);
-  const gcs = await slowGcSigns(server, { from: shift(from, -2 * server.timeoutMs), to: span.to });
-  const lists = [steps, gcs];
-  const repeated = [burstSign(records, outage), ...lists.map((signs) => signs.length > 1 && signs[0])];
-  const single = lists.find((signs) => signs.length === 1)?.[0] ?? (await unreadSign(outage, cluster));
-  const found = { repeated: repeated.filter((sign) => !!sign), single, quota: undefined };
-  const hasStalled = signsOf(found).length > 0 || (await findCausingPause(outage, cluster)) !== undefined;
-  return hasStalled ? { ...found, quota: await quotaSign(outage, cluster) } : found;
-});
+export const starvationOf = cachedAsync(
+  async (outage: ServerOutage, cluster: Cluster): Promise<Starvation> => {
+    const { server, from, to, nextRole } = outage;
+    if (nextRole.role !== 'looking' && !outage.stall)
+      return { repeated: [], single: undefined, quota: undefined };
+    // A starved server may rejoin for a moment, and be dropped again.
+    const span = { from, to: instant(Math.min(to + 2 * server.timeoutMs, from + MAX_READ_MS)) };
+    const records =
+      isInOwnLog(outage) && to - from >= MIN_OUTAGE_MS ? await recordsOfProcess(outage, span, cluster) : [];
+    const steps = slowStepSigns(records, server);
+    const gcs = await slowGcSigns(server, { from: shift(from, -2 * server.timeoutMs), to: span.to });
+    const lists = [steps, gcs];
+    const repeated = [burstSign(records, outage), ...lists.map((signs) => signs.length > 1 && signs[0])];
+    const single = lists.find((signs) => signs.length === 1)?.[0] ?? (await unreadSign(outage, cluster));
+    const found = { repeated: repeated.filter((sign) => !!sign), single, quota: undefined };
+    const hasStalled = signsOf(found).length > 0 || (await findCausingPause(outage, cluster)) !== undefined;
+    return hasStalled ? { ...found, quota: await quotaSign(outage, cluster) } : found;
+  },
+);
 
 /** Reads the records from the loss of a role, until the span or the process ends. */
 async function recordsOfProcess(

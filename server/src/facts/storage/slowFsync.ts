@@ -32,10 +32,14 @@ const MAX_GAP_MS = 1_000;
 
 /** Extends a slow fsync by those directly before and after it. */
 export function stallAround(fsync: TroubleMessage, server: Server): Interval {
-  const near = troublesBetween(server, { from: shift(fsync.at, -MAX_FSYNC_MS), to: shift(fsync.at, server.timeoutMs) });
+  const near = troublesBetween(server, {
+    from: shift(fsync.at, -MAX_FSYNC_MS),
+    to: shift(fsync.at, server.timeoutMs),
+  });
   const spans = near.filter(({ category }) => category === 'disk-slow').map(spanOfFsync);
   let { from, to } = spanOfFsync(fsync);
-  for (const span of spans.toReversed()) if (span.from < from && from - span.to <= MAX_GAP_MS) from = span.from;
+  for (const span of spans.toReversed())
+    if (span.from < from && from - span.to <= MAX_GAP_MS) from = span.from;
   for (const span of spans) if (span.to > to && span.from - to <= MAX_GAP_MS) to = span.to;
   return { from, to };
 }

@@ -46,6 +46,17 @@ function toProtocolStep(step: ServerStep): ClockStep {
       at: step.location,
       words: t("{0} against the JVM's uptime (not corrected)", movement),
     };
+  if (step.logged) {
+    const { text: _text, ...at } = step.logged;
+    return {
+      is: 'moved',
+      by,
+      after,
+      before,
+      at,
+      words: t('{0}, as its time daemon logged (corrected)', movement),
+    };
+  }
   const words = step.isCorrected
     ? t('{0} against the other servers (corrected)', movement)
     : t('{0} against the other servers (not corrected)', movement);

@@ -17,6 +17,7 @@ import type { AffectedClient, Incident } from '../../protocol/incidents.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { wereClientsDisturbed } from './clientFailures.ts';
+import { CLOCK_TOLERANCE_MS } from '../../log/tolerances.ts';
 import { disruptionsOfClients, isDuringOutage, isInconclusive } from './expiredSessions.ts';
 
 const MAX_NAMES = 4;
@@ -44,14 +45,19 @@ export async function withAffectedClients(
       (isPlannedWork(incident)
         ? findRolloutBehind(disruption, cluster) !== undefined
         : ends.some(({ server }) => server.node === incident.first.node));
+    const lostAt = disruption.events[0]?.at ?? disruption.from;
+    // The incident of a server that stayed out begins only after the one in which it lost its clients.
+    const orEarlier = (incident: Incident | undefined, outageFrom: number): Incident[] =>
+      incident && outageFrom < incident.from && lostAt + CLOCK_TOLERANCE_MS < incident.from
+        ? incidentAround(lostAt, incidents)
+        : [incident ?? []].flat();
     const all = [
       ...(isHit ? incidents.filter((incident) => isOnCutOffHost(disruption, incident)) : []),
       ...(ends.length > 0 ? incidents.filter(beginsWithEnd) : []),
-      ...outages.flatMap(({ server, from }) => byOutage.get(`${server.node} ${from}`) ?? []),
+      ...outages.flatMap(({ server, from }) => orEarlier(byOutage.get(`${server.node} ${from}`), from)),
     ];
     // Of incidents that overlap, the last one that had begun cost the connection.
     // Clocks may differ, so a later one counts if there is no other.
-    const lostAt = disruption.events[0]?.at ?? disruption.from;
     const begun = all.filter(({ from }) => from <= disruption.to);
     const candidates = begun.length > 0 ? begun : all;
     return [

@@ -133,14 +133,16 @@ function allClearNotes(
   const from = Math.max(requestedSpan.from, span.from, ...partial.map((entry) => entry.from));
   const to = Math.min(requestedSpan.to, span.to, ...partial.map((entry) => entry.to));
   return [
-    ...partial.filter((entry) => entry.from <= entry.to).map((entry) =>
-      t(
-        'The logs show {0} as available only from {1} to {2}.',
-        serverName(entry.server),
-        moment(entry.from),
-        moment(entry.to),
+    ...partial
+      .filter((entry) => entry.from <= entry.to)
+      .map((entry) =>
+        t(
+          'The logs show {0} as available only from {1} to {2}.',
+          serverName(entry.server),
+          moment(entry.from),
+          moment(entry.to),
+        ),
       ),
-    ),
     from >= to
       ? t('No incident found, but the logs do not show that all servers were available in that time.')
       : sentences(
@@ -209,7 +211,10 @@ function availableSpan(server: Server, { cluster, phases }: History): Span {
   };
   return {
     from: phases.find(isAvailable)?.from ?? Infinity,
-    to: Math.min(phases.findLast(isAvailable)?.to ?? -Infinity, server.periods.findLast(hasRole)?.to ?? -Infinity),
+    to: Math.min(
+      phases.findLast(isAvailable)?.to ?? -Infinity,
+      server.periods.findLast(hasRole)?.to ?? -Infinity,
+    ),
   };
 }
 

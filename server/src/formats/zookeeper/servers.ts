@@ -102,7 +102,9 @@ function learnerChange(record: LogRecord): RoleChange | undefined {
   const lost = kind === 'leader-lost-learner' && wasClosedByPeer(record) && learnerAddress(record);
   if (lost) return { kind: 'lost-learner', address: lost };
   if (kind !== 'learner-connected' && kind !== 'learner-goodbye') return undefined;
-  const { peerMyid: serverId, address } = fields;
+  const { peerMyid, address } = fields;
+  // A connection that sent no packet has the id 0 too.
+  const serverId = kind === 'learner-goodbye' && peerMyid === 0 ? undefined : peerMyid;
   if (typeof address !== 'string') return undefined;
   const impliedChange = roleImpliedBy(fields);
   return {

@@ -19,15 +19,20 @@ export async function withoutStepBack(
   clock: Clock,
   step: MeasuredStep | undefined,
 ): Promise<LogFile | undefined> {
-  if (step?.source !== 'time daemon' || step.byMs > 0 || log.decoded || log.size > MAX_BYTES) return undefined;
+  if (step?.source !== 'time daemon' || step.byMs > 0 || log.decoded || log.size > MAX_BYTES)
+    return undefined;
   const { after, byMs } = step;
   const isRepeated = (at: number): boolean => after + byMs - CLOCK_TOLERANCE_MS <= at && at <= after;
   const found = await stepsBackIn(log).catch(() => undefined);
   const drop = only(
-    (found?.steps ?? []).filter(({ from, to }) => [from, to].every((each) => isRepeated(clock.toInstant(each)))),
+    (found?.steps ?? []).filter(({ from, to }) =>
+      [from, to].every((each) => isRepeated(clock.toInstant(each))),
+    ),
   );
   if (!drop) return undefined;
   return unfoldedLogs(log, `${drop.line} ${byMs}`, () =>
-    Promise.resolve(restampedLog(log, (written, line) => (line < drop.line ? written : stamp(written - byMs)))),
+    Promise.resolve(
+      restampedLog(log, (written, line) => (line < drop.line ? written : stamp(written - byMs))),
+    ),
   );
 }

@@ -202,7 +202,12 @@ class ZoneEvidence {
     return zone && { ...zone, source: best[0] };
   }
 
-  constructor(all: readonly LogFile[], nodes: ServerOfLog, offsets: Offsets, ownGcLogs: ReadonlySet<LogFile>) {
+  constructor(
+    all: readonly LogFile[],
+    nodes: ServerOfLog,
+    offsets: Offsets,
+    ownGcLogs: ReadonlySet<LogFile>,
+  ) {
     this.#ownGcLogs = ownGcLogs;
     const logs = all.filter(({ recognition }) => !recognition.format.isGeneric);
     this.#seriesInUtc = new Set(all.filter(({ recognition }) => recognition.statesUtc).map(rotationKey));

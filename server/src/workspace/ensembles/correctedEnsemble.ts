@@ -11,7 +11,8 @@ export async function correctedEnsembleOf(
   limits: EnsembleLimits | undefined,
 ): Promise<[Ensemble, ClockErrors]> {
   const first = await ensembleOf(sources, limits);
-  const found = (await withLoggedSteps(first, sources, limits)) ?? (await findClockErrors(first, sources.settings));
+  const found =
+    (await withLoggedSteps(first, sources, limits)) ?? (await findClockErrors(first, sources.settings));
   const errors = alsoForCopies(found, first.roster.copies);
   return [errors.size > 0 ? await ensembleOf(sources, { ...limits, errors }) : first, errors];
 }

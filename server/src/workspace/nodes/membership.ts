@@ -47,7 +47,9 @@ function readMembership(ensemble: Ensemble): Membership {
   const leader = lastLeader(ensemble);
   const staticList = staticLists.find(({ owner }) => owner === leader?.node) ?? staticLists[0];
   const isLogged = (voting: string): boolean =>
-    ensemble.members.some(({ node }) => node.facts.some(({ trait, value }) => trait === 'voting' && value === voting));
+    ensemble.members.some(({ node }) =>
+      node.facts.some(({ trait, value }) => trait === 'voting' && value === voting),
+    );
   return {
     initial: versions.at(-1)?.config,
     reconfigurations: reconfigurations.reverse(),

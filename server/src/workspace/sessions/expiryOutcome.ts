@@ -59,7 +59,10 @@ function decideInReadOnlyMode({ node }: Member, at: number, { members }: Ensembl
   });
   return version && hasQuorum
     ? { tookEffect: 'no', reason }
-    : { tookEffect: 'unknown', reason: t('this server was in read-only mode, so the ensemble may have kept the session') };
+    : {
+        tookEffect: 'unknown',
+        reason: t('this server was in read-only mode, so the ensemble may have kept the session'),
+      };
 }
 
 const mayExpire = (period: RolePeriod | undefined, at: number): boolean =>

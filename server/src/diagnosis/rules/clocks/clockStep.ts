@@ -36,7 +36,9 @@ export const clockStep: Rule = {
       const from = await timeOf(first, server);
       // A step larger than the server's timeout cannot be network delay, because the leader would have
       // dropped a follower that lagged so much.
-      const isProven = first.source === 'time daemon' || (first.source !== 'uptime' && Math.abs(first.byMs) > server.timeoutMs);
+      const isProven =
+        first.source === 'time daemon' ||
+        (first.source !== 'uptime' && Math.abs(first.byMs) > server.timeoutMs);
       problems.push({
         certainty: isProven ? 'proven' : 'likely',
         servers: [server],
@@ -99,12 +101,17 @@ function effectSentence(step: ServerStep): string {
     : t('Its times are corrected here, except around the step.');
 }
 
-async function evidenceOf(step: ServerStep, { node }: Server, at: Instant, cluster: Cluster): Promise<(Evidence | undefined)[]> {
+async function evidenceOf(
+  step: ServerStep,
+  { node }: Server,
+  at: Instant,
+  cluster: Cluster,
+): Promise<(Evidence | undefined)[]> {
   if (step.source === 'uptime')
     return [asEvidence(step.location, t("the date leaps against the JVM's uptime"))];
   if (step.logged) {
-    const { text, ...location } = step.logged;
-    return [{ ...location, title: t('the time daemon stepped the clock'), quote: { text, node, instant: at } }];
+    const { text, uri, line } = step.logged;
+    return [{ uri, line, title: t('the time daemon stepped the clock'), quote: { text, node, instant: at } }];
   }
   const [first, second] = await stepLines(step, cluster);
   if (step.source === 'messages')

@@ -27,10 +27,16 @@ export const dataDiverged: Rule = {
     const damages = await mapConcurrently(
       cluster.servers.flatMap((server) => findReadOnlyDamage(server) ?? []),
       1,
-      async (damage) => ({ ...damage, repair: await repairBySnapshot({ server: damage.servers[0] as Server, at: damage.to }) }),
+      async (damage) => ({
+        ...damage,
+        repair: await repairBySnapshot({ server: damage.servers[0] as Server, at: damage.to }),
+      }),
     );
     const isExplained = ({ server, at }: Message): boolean =>
-      damages.some(({ servers, from, repair }) => servers.includes(server) && from <= at && at < (repair?.at ?? Infinity));
+      damages.some(
+        ({ servers, from, repair }) =>
+          servers.includes(server) && from <= at && at < (repair?.at ?? Infinity),
+      );
     const mismatches = await collectMessages(cluster, digestMismatchesOf, (line) => !isExplained(line));
     if (!mismatches) return damages;
     const { first, servers } = mismatches;

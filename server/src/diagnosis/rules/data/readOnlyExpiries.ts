@@ -38,8 +38,13 @@ export function findReadOnlyDamage(server: Server): ProblemFinding | undefined {
     hedgedTexts: ['sentences'],
     fix: (deployment) => {
       const text = t('Go on only if Node count on {0} is lower than on the leader.', name);
-      const check = { ...sendSrvr(deployment, serversOf(deployment.members), text), isFaultCheck: true as const };
-      return canResync(deployment, [server]) ? resync(deployment, [server], { check }) : reconcile(deployment);
+      const check = {
+        ...sendSrvr(deployment, serversOf(deployment.members), text),
+        isFaultCheck: true as const,
+      };
+      return canResync(deployment, [server])
+        ? resync(deployment, [server], { check })
+        : reconcile(deployment);
     },
     evidence: [asEvidence(first, t('{0} expired a session in read-only mode', name))],
   };

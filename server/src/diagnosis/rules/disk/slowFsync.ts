@@ -5,10 +5,13 @@ import type { Advice } from '../../../advice/step.ts';
 import type { Cluster, Server } from '../../../facts/cluster.ts';
 import { processEndOf } from '../../../facts/ends/processEnd.ts';
 import { asEvidence, withRole } from '../../../facts/evidence.ts';
+import { leaderLinkOf } from '../../../facts/links/leaderLink.ts';
 import { sampledSpans } from '../../../facts/messages/scannedRows.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
+import { noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
+import type { ServerOutage } from '../../../facts/state/outages/outages.ts';
 import {
   MIN_SLOW_FSYNCS,
   showsSlowDisk,
@@ -43,9 +46,9 @@ export const slowFsync: ExcerptRule = {
   },
   async whyDown(outage, cluster) {
     const fsync = findCausingSlowFsync(outage, cluster);
+    if (!fsync) return describeUnfinished(outage, cluster);
     // A pause prolongs the fsync that it interrupts.
-    if (!fsync || (await findCausingPause(outage, cluster)) || (await processEndOf(outage, cluster)))
-      return undefined;
+    if ((await findCausingPause(outage, cluster)) || (await processEndOf(outage, cluster))) return undefined;
     return describeStall(fsync, outage.server, cluster);
   },
   async sharedCause(outages, cluster) {
@@ -167,6 +170,31 @@ async function describeStall(
     text: t('fsync took {0}', duration),
     fix: slowDiskFix,
     evidence: [troubleEvidence(fsync, cluster)],
+  };
+}
+
+/** An fsync is logged when it ends, so the log lacks one that still runs. */
+async function describeUnfinished(
+  outage: ServerOutage,
+  cluster: Cluster,
+): Promise<OutageFinding | undefined> {
+  const { server, from, isOpen } = outage;
+  const { leaderTimeout } = leaderLinkOf(outage, cluster);
+  if (!isOpen || !leaderTimeout || !noticedAtOnce(server, leaderTimeout)) return undefined;
+  const last = (await slowFsyncsOf(server)).at(-1);
+  if (!last || (last.ms ?? 0) < server.timeoutMs || Math.abs(from - last.at) > 2 * server.timeoutMs)
+    return undefined;
+  return {
+    certainty: 'likely',
+    servers: [server],
+    label: t('Slow fsync'),
+    verbPhrase: t('stalled in fsync again'),
+    detail: t(
+      'It kept running but acknowledged no write, just after an fsync of {0}.',
+      formatDuration(last.ms ?? 0),
+    ),
+    fix: slowDiskFix,
+    evidence: [troubleEvidence(leaderTimeout, cluster), troubleEvidence(last, cluster)],
   };
 }
 

@@ -10,7 +10,8 @@ import { serverName } from '../../../facts/names.ts';
 import {
   type GcProfile,
   gcProfileOf,
-  gotAlmostNoCpu, gotNoCpu,
+  gotAlmostNoCpu,
+  gotNoCpu,
   isRequestedGc,
   NEARLY_FULL_SHARE,
 } from '../../../facts/pauses/gcProfile.ts';
@@ -113,9 +114,7 @@ function anyJvmSteps(pause: ServerPause, profile: GcProfile | undefined): Steps 
 /** Says that the collector is not to blame for a pause, if the GC log shows that. */
 export async function cpuStarvationSentence(pause: ServerPause): Promise<string | undefined> {
   const profile = await gcProfileOf(pause, pause.server.gcLogs);
-  return profile && gotAlmostNoCpu(profile)
-    ? t('The JVM got almost no CPU time during this GC.')
-    : undefined;
+  return profile && gotAlmostNoCpu(profile) ? t('The JVM got almost no CPU time during this GC.') : undefined;
 }
 
 /**

@@ -18,6 +18,9 @@ export function lastMarginOf(history: History): Margin | undefined {
   const out = ofVoters.filter(({ absence }) => absence?.to === Infinity).map(({ server }) => server);
   const left = ofVoters.map(({ server }) => server).filter((server) => !out.includes(server));
   const isAtLimit =
-    isQuorum(left, end, cluster) && left.every((server) => lacksQuorumWithout([...out, server], end, cluster));
-  return quorum === 'yes' && out.length > 0 && isAtLimit ? { left: left.length, voters: voters.length } : undefined;
+    isQuorum(left, end, cluster) &&
+    left.every((server) => lacksQuorumWithout([...out, server], end, cluster));
+  return quorum === 'yes' && out.length > 0 && isAtLimit
+    ? { left: left.length, voters: voters.length }
+    : undefined;
 }

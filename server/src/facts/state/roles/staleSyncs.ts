@@ -1,9 +1,9 @@
 // A learner that hardly runs may read the end of its sync from its socket long after the leader has closed it.
-import { shift } from '../../../log/instant.ts';
+import { type Instant, shift } from '../../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
 import { mapConcurrently } from '../../../reading/promises.ts';
 import type { RolePeriod } from '../../../workspace/nodes/roles.ts';
-import { periodAt, type Server } from '../../cluster.ts';
+import { periodAt, type Server, timeoutAt, troublesBetween } from '../../cluster.ts';
 import { messagesOf } from '../../messages/messages.ts';
 import { STATE_TOLERANCE_MS } from '../history/coverage.ts';
 
@@ -22,9 +22,23 @@ export const withoutStaleSyncs = (servers: readonly Server[]): Promise<Server[]>
 
 const withoutService = ({ servingFrom: _servingFrom, ...period }: RolePeriod): RolePeriod => period;
 
+/** A leader's timeout is this exact, in ms. */
+const MAX_HEARD_MS = 250;
+
+/** Whether a leader timed out on a follower that it had last heard at the end of its sync. */
+const wasNeverHeard = (servingFrom: Instant, { myid }: Server, servers: readonly Server[]): boolean =>
+  servers.some((leader) => {
+    const dueAt = shift(servingFrom, timeoutAt(leader, servingFrom));
+    const around = { from: shift(dueAt, -MAX_HEARD_MS), to: shift(dueAt, MAX_HEARD_MS) };
+    return troublesBetween(leader, around).some(
+      ({ category, learnerId }) => category === 'learner-silence' && myid !== undefined && learnerId === myid,
+    );
+  });
+
 async function isStaleSync(period: RolePeriod, server: Server, servers: readonly Server[]): Promise<boolean> {
   const { role, from, servingFrom, to } = period;
   if (role !== 'following' || servingFrom === undefined) return false;
+  if (wasNeverHeard(servingFrom, server, servers)) return true;
   const wasSlow = servingFrom - from > STATE_TOLERANCE_MS;
   if (!wasSlow || to - servingFrom > 2 * server.timeoutMs) return false;
   // Only the next ping would show that the connection still worked.

@@ -52,7 +52,11 @@ export async function signsThat(
 /** The only server writes its data, or expires a session. A member of an ensemble also does that while it syncs. */
 async function findOwnWork(server: Server, span: Interval, { ensemble }: Witnesses): Promise<Instant[]> {
   if (ensemble.members.length > 1) return [];
-  const lines = await messagesOf(server, ['snapshot-started', 'transaction-log-created', 'session-expired'], span);
+  const lines = await messagesOf(
+    server,
+    ['snapshot-started', 'transaction-log-created', 'session-expired'],
+    span,
+  );
   return lines.map(({ at }) => at);
 }
 
@@ -72,14 +76,20 @@ async function findCreatedSessions(
     for (const { at, fields } of await messagesOf(peer, ['session-created'], span)) {
       const id = parseSessionId(String(fields['sessionId']));
       const period = periodAt(peer, at);
-      const isCurrent = period && isServing(period) && (period.servingFrom ?? period.from) + SAME_EVENT_MS < at;
+      const isCurrent =
+        period && isServing(period) && (period.servingFrom ?? period.from) + SAME_EVENT_MS < at;
       if (isCurrent && id !== undefined && readSessionId(id).myid === server.myid) times.push(at);
     }
   return times;
 }
 
 /** A client gets a session at the address of the only server, or is refused there. */
-function findContacts(kind: ClientEventKind, server: Server, _span: Interval, { ensemble }: Witnesses): Instant[] {
+function findContacts(
+  kind: ClientEventKind,
+  server: Server,
+  _span: Interval,
+  { ensemble }: Witnesses,
+): Instant[] {
   const [member, other] = ensemble.members;
   if (!member || other) return [];
   const { facts } = member.node;
@@ -106,7 +116,8 @@ async function findJvmExits(server: Server): Promise<Instant[]> {
     const run = await jvmRunOf(log).catch(() => undefined);
     if (!run?.hasExited || run.startedAt === undefined) continue;
     const exit = clock.toInstant(stamp(run.to));
-    const leadMs = (lastPeriod(server, 'starting', exit)?.from ?? NaN) - clock.toInstant(stamp(run.startedAt));
+    const leadMs =
+      (lastPeriod(server, 'starting', exit)?.from ?? NaN) - clock.toInstant(stamp(run.startedAt));
     if (Math.abs(leadMs) < STARTUP_MS) times.push(exit);
   }
   return times;

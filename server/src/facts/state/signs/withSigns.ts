@@ -16,7 +16,9 @@ export async function withSigns(server: Server, witnesses: Witnesses): Promise<S
   const periods: RolePeriod[] = [];
   for (const period of await withFirstProcess(server, witnesses)) {
     periods.push(...(await stopBefore(period, periods.at(-1), server, witnesses)));
-    periods.push(...(period.role === 'standalone' ? await withoutAbsences(period, server, witnesses) : [period]));
+    periods.push(
+      ...(period.role === 'standalone' ? await withoutAbsences(period, server, witnesses) : [period]),
+    );
   }
   return { ...server, periods };
 }
@@ -54,7 +56,9 @@ async function stopBefore(
 ): Promise<RolePeriod[]> {
   if (run?.role !== 'standalone' || !isGap(gap)) return [];
   const [exit] = await signsThat('ended', server, { from: gap.from, to: gap.from }, witnesses);
-  return exit === undefined ? [] : [{ role: 'down', from: exit, to: exit, note: t('stopped: the GC log shows a clean JVM shutdown') }];
+  return exit === undefined
+    ? []
+    : [{ role: 'down', from: exit, to: exit, note: t('stopped: the GC log shows a clean JVM shutdown') }];
 }
 
 /** Cuts out of a run each silence of its log in which its JVM ended, or its port refused. */
@@ -97,7 +101,12 @@ async function doubtIn(
   witnesses: Witnesses,
 ): Promise<RolePeriod | undefined> {
   if (first === undefined || second === undefined) return undefined;
-  const served = await signsThat('served', server, { from: shift(silence.from, 1), to: silence.to }, witnesses);
+  const served = await signsThat(
+    'served',
+    server,
+    { from: shift(silence.from, 1), to: silence.to },
+    witnesses,
+  );
   // A client may be refused at one address of a host, and connect at the next.
   const to = served.find((at) => at >= first) ?? silence.to;
   if (to <= second) return undefined;
