@@ -80,6 +80,13 @@ const syncFails = (exception: string): Scenario =>
     follows('10:03:30'),
   );
 
+const expiresWhileReadOnly = following(
+  losesLeader('10:01:00', 'java.net.SocketTimeoutException: Read timed out'),
+  '10:01:03 INFO ReadOnlyZooKeeperServer: Read-only server started',
+  '10:01:14 INFO ZooKeeperServer: Expiring session 0x300000a1b2c0001, timeout of 10000ms exceeded',
+  follows('10:01:40'),
+);
+
 const purged = (...snapshots: readonly string[]): Scenario =>
   starting(
     '10:00:01 INFO PurgeTxnLog: Removing file: Mar 1, 2026 9:00:00 AM\t/data/version-2/snapshot.90',
@@ -188,6 +195,7 @@ const manyWatches = client(
 /** By ZOOKEEPER issue number: logs that show the bug, one affected version, and some unaffected ones. */
 const CASES: Readonly<Record<number, readonly [Scenario, affected: string, ...unaffected: string[]]>> = {
   3056: [purged(), '3.5.5', '3.5.9'],
+  3863: [expiresWhileReadOnly, '3.6.4', '3.7.0'],
   3644: [trustsEmptySnapshot, '3.5.6', '3.5.7'],
   3231: [purged('a1', 'b2', 'c3'), '3.5.10', '3.6.0'],
   2332: [starting(failsToLoad('10:00:01', EMPTY_LOG)), '3.8.4', '3.9.3'],

@@ -94,6 +94,9 @@ export const isLostConnection = (cause: Cause): boolean =>
 
 export const isAggravating = (cause: Cause): boolean => traitsOf(cause).isAggravating === true;
 
+/** Whether a server's process hardly ran, or not at all. */
+export const isStandstill = ({ kind }: Cause): boolean => kind === 'stood-still';
+
 export const isFreeze = (cause: Cause): boolean => traitsOf(cause).stall === 'freeze';
 
 /** Whether the logs show that the process froze, but not why. */

@@ -6,14 +6,14 @@ import type { Advice } from '../advice/step.ts';
 import { type DiagnosedOutage, firstAtFault } from '../diagnosis/rule.ts';
 import { stopped } from '../diagnosis/rules/ended/stopped.ts';
 import { lostConnection } from '../diagnosis/rules/unknown/lostConnection.ts';
-import { isNetworkFault } from '../diagnosis/traits.ts';
+import { isNetworkFault, isStandstill } from '../diagnosis/traits.ts';
 import { type Cluster, isVoter } from '../facts/cluster.ts';
 import { endInGcLog } from '../facts/ends/processEnd.ts';
 import { asEvidence } from '../facts/evidence.ts';
 import { formatServerList } from '../facts/names.ts';
 import { isQuorumWithout } from '../facts/quorum.ts';
 import { leaderDuring } from '../facts/state/roles/leaders.ts';
-import { periodsBegunIn } from '../facts/state/roles/periods.ts';
+import { periodBegunBy, periodsBegunIn } from '../facts/state/roles/periods.ts';
 import { instant } from '../log/instant.ts';
 import type { OutageGroup } from './groupOutages.ts';
 
@@ -58,8 +58,8 @@ function staysOut(outage: DiagnosedOutage, cluster: Cluster): boolean {
   return leaderDuring(span, minMs, cluster) !== undefined;
 }
 
-const hasEnded = ({ server, isOpen }: DiagnosedOutage): boolean =>
-  isOpen === true && server.periods.at(-1)?.role === 'down';
+const hasEnded = ({ server, isOpen, to }: DiagnosedOutage): boolean =>
+  isOpen === true && periodBegunBy(server, to)?.role === 'down';
 
 function staysOutUnexplained(outage: DiagnosedOutage, cluster: Cluster): boolean {
   const { server, isOpen, joinFailure } = outage;
@@ -74,8 +74,8 @@ function hasLaterFault(outage: DiagnosedOutage, { outages }: OutageGroup, cluste
   const atFault = outages.flatMap(({ server, isOwnFault }) => (isOwnFault ? server : []));
   return (
     outage.server !== first.server &&
-    outage.cause.kind === 'stood-still' &&
-    first.cause.kind !== 'stood-still' &&
+    isStandstill(outage.cause) &&
+    !isStandstill(first.cause) &&
     outage.to - first.to > outage.server.timeoutMs &&
     isQuorumWithout(atFault, outage.from, cluster) &&
     staysOut(outage, cluster)

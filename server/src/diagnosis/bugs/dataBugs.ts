@@ -60,6 +60,7 @@ export const dataBugs: readonly BugDefinition[] = [
     id: 'ZOOKEEPER-3863',
     fixedIn: ['3.7.0'],
     causes: ['data-damaged/diverged'],
+    needsVersion: true,
     summary: () =>
       t('A server in read-only mode also expires the sessions of clients that use other servers.'),
     doc: {

@@ -118,7 +118,7 @@ async function unreadSign(outage: ServerOutage, cluster: Cluster): Promise<CpuSi
   return { text: t('Its host still acknowledged packets.'), evidence: directionEvidence(way) };
 }
 
-const QUOTA = /\bCPUQuota=(?<percent>[\d.]*)|\s--cpus[= ](?<cores>[\d.]+)/;
+const QUOTA = /\bCPUQuota=(?<percent>[\d.]*)%?|\s--cpus[= ](?<cores>[\d.]+)/;
 const NAMES_ZOOKEEPER = /zookeeper|\b(?:zk|zoo)/i;
 
 /** Finds the last command that set the CPU quota of ZooKeeper's unit or container, if that is below one core. */

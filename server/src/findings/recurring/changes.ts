@@ -100,7 +100,6 @@ export function withChangeEffects(
   requestedSpan: Span,
 ): Change[] {
   if (changes.length === 0) return [];
-  const { cluster } = history;
   const occurrencesOf = (recurrence: Recurrence | undefined): Incident[] =>
     recurrence?.incidents.map((index) => incidents[index] as Incident) ?? [];
   const mainRecurrence = recurrences.find((recurrence) => !occurrencesOf(recurrence).every(isOrderlyRestart));

@@ -131,7 +131,8 @@ class Templates {
       row.templates.filter(isCandidate).map((source) => ({
         row,
         template: this.#template(source),
-        isAboutServers: row.scan !== undefined || row.describesServer === true || source.includes('{myid}'),
+        isAboutServers:
+          row.scan !== undefined || row.describesServer !== undefined || source.includes('{myid}'),
       })),
     );
   }

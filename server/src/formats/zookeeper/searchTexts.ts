@@ -91,7 +91,7 @@ export const searchTexts: Catalogue = {
   writerOfHeader: (line) => (line[0] === TAB ? undefined : writerOfHeader(decoder.decode(line))),
   scanTexts: () =>
     (scanTexts ??= [
-      ...textsOfRows(catalogue.filter(({ scan, describesServer }) => scan ?? describesServer)),
+      ...textsOfRows(catalogue.filter(({ scan, describesServer }) => scan ?? describesServer === true)),
       ...SCANNED_EXCEPTIONS.flatMap(exceptionTexts),
       { text: THREAD_DUMP, names: [THREAD_DUMP], mode: true, finds: 'output' },
     ]),

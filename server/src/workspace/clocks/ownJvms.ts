@@ -27,3 +27,9 @@ export async function findOwnGcLogs(logs: readonly LogFile[], offsets: Offsets):
   }
   return own;
 }
+
+/** Prefers logs that the server process itself writes, because other programs may use another time zone. */
+export function preferServerProcess(offsetLogs: readonly LogFile[]): readonly LogFile[] {
+  const serverProcessLogs = offsetLogs.filter(({ dialect }) => dialect.isFromServerProcess);
+  return serverProcessLogs.length > 0 ? serverProcessLogs : offsetLogs;
+}

@@ -15,7 +15,7 @@ import { isGeneric, nodeNames, rotationStem } from '../nodes/nodeNames.ts';
 import { type Settings, settingOfLog } from '../settings.ts';
 import { checkBorrowedZones } from './checkZones.ts';
 import { HostZones } from './hostZones.ts';
-import { findOwnGcLogs } from './ownJvms.ts';
+import { findOwnGcLogs, preferServerProcess } from './ownJvms.ts';
 import { rotationKey } from './sampledStamps.ts';
 import { clockOfUnfolded } from './unfold.ts';
 import { type Offsets, readOffsets, type WrittenZone, writtenZone } from './writtenOffsets.ts';
@@ -190,17 +190,14 @@ class ZoneEvidence {
   /** Finds the time zone that logs agree on, preferring those of the server's own process. */
   readonly #zoneIn = cached((offsetLogs: readonly LogFile[]): SourcedZone | undefined => {
     const best = preferServerProcess(offsetLogs);
-    return this.#agreedZone(best) ?? this.#agreedZone(best.filter((log) => this.#ownGcLogs.has(log)));
+    for (const logs of [best, best.filter((log) => this.#ownGcLogs.has(log))]) {
+      const owners = new Set(logs.map((log) => this.#nodes.get(log.uri) ?? rotationKey(log)));
+      const periods = logs.map((log) => this.#offsets.get(log) ?? []);
+      const zone = writtenZone(periods, owners.size === 1);
+      if (zone) return { ...zone, source: logs[0] };
+    }
+    return undefined;
   });
-
-  #agreedZone(best: readonly LogFile[]): SourcedZone | undefined {
-    const owners = new Set(best.map((log) => this.#nodes.get(log.uri) ?? rotationKey(log)));
-    const zone = writtenZone(
-      best.map((log) => this.#offsets.get(log) ?? []),
-      owners.size === 1,
-    );
-    return zone && { ...zone, source: best[0] };
-  }
 
   constructor(
     all: readonly LogFile[],
@@ -355,12 +352,6 @@ function logsOfSameServer(
 
 const wordsInName = (log: LogFile): string[] =>
   rotationStem(withoutCopyMark(basename(log.path ?? ''))).split(/[._\s]|-(?=\D)|(?<=\D)-/);
-
-/** Prefers logs that the server process itself writes, because other programs may use another time zone. */
-function preferServerProcess(offsetLogs: readonly LogFile[]): readonly LogFile[] {
-  const serverProcessLogs = offsetLogs.filter(({ dialect }) => dialect.isFromServerProcess);
-  return serverProcessLogs.length > 0 ? serverProcessLogs : offsetLogs;
-}
 
 const titleOf = (log: LogFile | undefined): string => (log ? t(log.recognition.format.title) : t('log'));
 

@@ -1,13 +1,15 @@
 import { t } from '#translate';
-import { reconcile } from '../../../advice/dataPlan.ts';
+import { canResync, reconcile, resync } from '../../../advice/dataPlan.ts';
+import { serversOf } from '../../../advice/deployment.ts';
+import { sendSrvr } from '../../../advice/restart.ts';
+import type { Advice } from '../../../advice/step.ts';
 import { type Cluster, isServing, periodAt, type Server } from '../../../facts/cluster.ts';
 import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { formatServerList, formatServerTime, serverName } from '../../../facts/names.ts';
 import { nextServing } from '../../../facts/state/roles/periods.ts';
 import { digestMismatchesOf, findCleanStart } from '../../../facts/storage/digestMismatches.ts';
-import { mapConcurrently } from '../../../reading/promises.ts';
 import { collectMessages, type MessageGroup, problemFields } from '../../repeats.ts';
-import type { Repair, Rule } from '../../rule.ts';
+import type { ProblemFinding, Repair, Rule } from '../../rule.ts';
 import { findReadOnlyDamage } from './readOnlyExpiries.ts';
 
 export const dataDiverged: Rule = {
@@ -24,14 +26,12 @@ export const dataDiverged: Rule = {
     fix: 'A mismatch shows that two servers differ, never which is right. [Reconcile](#reconcile) them. A standalone server needs a backup if its znodes are wrong. After expiries in read-only mode, only that server needs a [resync](#resync).',
   },
   async problems(cluster) {
-    const damages = await mapConcurrently(
-      cluster.servers.flatMap((server) => findReadOnlyDamage(server) ?? []),
-      1,
-      async (damage) => ({
-        ...damage,
-        repair: await repairBySnapshot({ server: damage.servers[0] as Server, at: damage.to }),
-      }),
-    );
+    const damages: ProblemFinding[] = [];
+    for (const server of cluster.servers) {
+      const damage = findReadOnlyDamage(server);
+      const repair = damage && (await repairBySnapshot({ server, at: damage.to }));
+      if (damage) damages.push({ ...damage, repair, fix: resyncIfFewerZnodes(server) });
+    }
     const isExplained = ({ server, at }: Message): boolean =>
       damages.some(
         ({ servers, from, repair }) =>
@@ -64,6 +64,18 @@ export const dataDiverged: Rule = {
     ];
   },
 };
+
+const resyncIfFewerZnodes =
+  (server: Server): Advice =>
+  (deployment) => {
+    if (!canResync(deployment, [server])) return reconcile(deployment);
+    const text = t('Go on only if Node count on {0} is lower than on the leader.', serverName(server));
+    const check = {
+      ...sendSrvr(deployment, serversOf(deployment.members), text),
+      isFaultCheck: true,
+    } as const;
+    return resync(deployment, [server], { check });
+  };
 
 /** Whether a server logged a line as a learner, or while it loaded its data before it became one. */
 function isFromLearner({ server, at }: Message): boolean {

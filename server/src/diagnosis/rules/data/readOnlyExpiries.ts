@@ -1,9 +1,6 @@
 // Before 3.7, a server in read-only mode expires the sessions of the whole ensemble in its own data. A sync by DIFF
 // does not bring their ephemeral znodes back.
 import { t } from '#translate';
-import { canResync, reconcile, resync } from '../../../advice/dataPlan.ts';
-import { serversOf } from '../../../advice/deployment.ts';
-import { sendSrvr } from '../../../advice/restart.ts';
 import { periodAt, type Server } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import type { TroubleMessage } from '../../../facts/messages/troubleMessage.ts';
@@ -11,14 +8,14 @@ import { capitalised, serverName } from '../../../facts/names.ts';
 import type { ProblemFinding } from '../../rule.ts';
 
 /** Lists the expiries that a server logged in read-only mode, while the others kept their quorum. */
-export const readOnlyExpiriesOf = (server: Server): TroubleMessage[] =>
+const readOnlyExpiriesOf = (server: Server): TroubleMessage[] =>
   server.troubles.filter(
     ({ category, tookEffect, at }) =>
       category === 'sessions-expired' && tookEffect === 'no' && periodAt(server, at)?.role === 'read-only',
   );
 
 /** Describes what a server lost by those expiries, if it has any. */
-export function findReadOnlyDamage(server: Server): ProblemFinding | undefined {
+export function findReadOnlyDamage(server: Server): Omit<ProblemFinding, 'fix'> | undefined {
   const expiries = readOnlyExpiriesOf(server);
   const [first] = expiries;
   const last = expiries.at(-1);
@@ -36,16 +33,6 @@ export function findReadOnlyDamage(server: Server): ProblemFinding | undefined {
       t('In read-only mode, it expired sessions in its own data only.'),
     ],
     hedgedTexts: ['sentences'],
-    fix: (deployment) => {
-      const text = t('Go on only if Node count on {0} is lower than on the leader.', name);
-      const check = {
-        ...sendSrvr(deployment, serversOf(deployment.members), text),
-        isFaultCheck: true as const,
-      };
-      return canResync(deployment, [server])
-        ? resync(deployment, [server], { check })
-        : reconcile(deployment);
-    },
     evidence: [asEvidence(first, t('{0} expired a session in read-only mode', name))],
   };
 }

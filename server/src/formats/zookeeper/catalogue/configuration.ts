@@ -35,11 +35,10 @@ export const configuration = [
     levels: ['INFO'],
     classes: ['QuorumHierarchical'],
     templates: ['{weights:n}, {groupMembers:n}, {groups:n}'],
-    searchText: 'QuorumHierarchical',
     versions: '3.2 and later',
     meaning:
       'Groups and weights decide what a quorum is. These are the numbers of weights, of servers in groups, and of groups. The weights themselves are only in zoo.cfg.',
-    describesServer: true,
+    describesServer: 'at ends',
   },
   {
     id: 'F02c',

@@ -64,6 +64,9 @@ export interface CatalogueRow {
    * contain it.
    */
   readonly searchText?: string;
-  /** True if the message states an address, version or timing setting of a server. */
-  readonly describesServer?: true;
+  /**
+   * Set if the message states an address, version or setting of a server. One without a text to search for is read
+   * only at the ends of a large log.
+   */
+  readonly describesServer?: true | 'at ends';
 }
