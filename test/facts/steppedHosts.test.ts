@@ -24,6 +24,18 @@ describe("after a step back of its host's clock", () => {
     assert.doesNotMatch(cause.fix ?? '', /no line from that time/);
   });
 
+  it("a finding keeps the time that another host's clock gave", async () => {
+    const expiry = `10:00:30 INFO ZooKeeperServer: Expiring session ${FIRST_SESSION}, timeout of 6000ms exceeded`;
+    const { problems } = await diagnose({
+      ...ensemble({ 3: [expiry] }),
+      'zk-1/kafka/server.log': kafkaLog(javaConnects('10:00:10'), expires('09:59:55')),
+    });
+    assert.deepEqual(
+      problems.map(({ undated, from }) => [undated, from]),
+      [[undefined, Date.UTC(2026, 2, 2, 10, 0, 30)]],
+    );
+  });
+
   it('a finding that began before the step keeps its start', async () => {
     const { from, to, lines } = await problemOf(
       javaConnects('10:00:10'),

@@ -6,6 +6,13 @@ import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
 /** Servers log one event up to this far apart, in ms. */
 const SLACK_MS = 3_000;
 
+/** A log that is alone keeps the times of its own clock. Returns how far the complete logs show that to be ahead. */
+function unmeasuredOffsetMs({ cluster: complete }: History, { cluster: { servers } }: History): number {
+  const [only, other] = servers;
+  const same = only && !other ? complete.servers.find(({ myid }) => myid === only.myid) : undefined;
+  return same?.logs[0]?.clock.offsetMs ?? 0;
+}
+
 /** Lists the states in the history from reduced logs whose opposite the complete logs prove. */
 export function stateContradictions(complete: History, reduced: History): string[] {
   const { servers, span } = complete.cluster;
@@ -19,6 +26,7 @@ export function stateContradictions(complete: History, reduced: History): string
     );
   // A fault leaves no line until a timeout has passed.
   const unnoticedMs = SLACK_MS + Math.max(...servers.map(({ timeoutMs }) => timeoutMs));
+  const aheadMs = unmeasuredOffsetMs(complete, reduced);
   return [...questions].flatMap(([subject, ask]) =>
     (
       [
@@ -27,7 +35,12 @@ export function stateContradictions(complete: History, reduced: History): string
       ] as const
     ).flatMap(([claim, truth, slackMs]) =>
       runsWhere(reduced.phases, (phase) => ask(phase) === claim)
-        .flatMap((run) => runsWhere(complete.phasesIn(run), (phase) => ask(phase) === truth))
+        .flatMap(({ from, to }) =>
+          runsWhere(
+            complete.phasesIn({ from: from - aheadMs, to: to - aheadMs }),
+            (phase) => ask(phase) === truth,
+          ),
+        )
         .filter(({ from, to }) => to - from > slackMs)
         .map(({ from, to }) => {
           const seconds = [from, to].map((at) => Math.round((at - (span?.from ?? 0)) / 1_000));

@@ -193,7 +193,12 @@ export async function diagnoseTogether(
   outages: readonly DiagnosedOutage[],
   cluster: Cluster,
 ): Promise<readonly DiagnosedOutage[]> {
-  const findings = await askRules(cluster, (rule) => rule.sharedCause?.(outages, cluster));
+  const findings = await askRules(cluster, async (rule) => {
+    const finding = await rule.sharedCause?.(outages, cluster);
+    if (!finding) return undefined;
+    const { outage } = finding;
+    return heldAgainstEffect(finding, { outage, stoppedAt: outage.stoppedAt ?? outage.from }, cluster);
+  });
   const shared =
     findings.find((finding) => !isAggravating(finding)) ?? findings.find(({ isAdditional }) => !isAdditional);
   const addition = findings.find((finding) => finding !== shared && isAggravating(finding));

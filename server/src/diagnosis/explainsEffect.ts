@@ -15,11 +15,11 @@ import { isLossOfContact, isSlowFsync } from './traits.ts';
 const MIN_TIMEOUT_SHARE = 0.5;
 
 /** Lowers a stall to a possible cause if it came too late, was too short, or is itself a symptom. */
-export async function heldAgainstEffect(
-  finding: OutageFinding,
+export async function heldAgainstEffect<Finding extends OutageFinding>(
+  finding: Finding,
   { outage, stoppedAt }: DatedOutage,
   cluster: Cluster,
-): Promise<OutageFinding> {
+): Promise<Finding> {
   const stall = finding.stall ?? finding.pause;
   if (!stall || finding.certainty === 'possible') return finding;
   const cameFirst = stall.from <= stoppedAt + outage.server.pingMs + STATE_TOLERANCE_MS;

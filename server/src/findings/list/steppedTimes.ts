@@ -28,11 +28,16 @@ export function withoutSteppedTimes(problem: Problem, cluster: Cluster): Problem
   if (doubtful.length === 0) return problem;
   const others = problem.lines.filter((line) => !doubtful.includes(line));
   const isOwn = ({ uri }: IncidentLine): boolean => client.parts.some(({ log }) => log.uri === uri);
-  if (others.some(isOwn)) {
+  const elsewhere = others.filter(
+    ({ node, undated }) => !undated && node !== undefined && node !== client.host,
+  );
+  if (others.some(isOwn) || elsewhere.length > 0) {
     // They come after the other lines.
     const instant = Math.max(...others.map((line) => line.instant));
     const lines = [...others, ...doubtful.map((line) => ({ ...line, instant, undated: true as const }))];
-    return { ...problem, to: Math.max(problem.to, instant), lines };
+    if (others.some(isOwn)) return { ...problem, to: Math.max(problem.to, instant), lines };
+    // The clock of another host dates it.
+    return { ...problem, from: Math.min(...elsewhere.map((line) => line.instant)), to: instant, lines };
   }
   const undated = asUndated(problem);
   const reason = asStatements('detail', t("Its time is unknown, because the host's clock had stepped."));

@@ -22,14 +22,15 @@ export const withoutStaleSyncs = (servers: readonly Server[]): Promise<Server[]>
 
 const withoutService = ({ servingFrom: _servingFrom, ...period }: RolePeriod): RolePeriod => period;
 
-/** A leader's timeout is this exact, in ms. */
-const MAX_HEARD_MS = 250;
+/** A follower that was last heard within this share of a ping interval has answered no ping. */
+const MAX_HEARD_SHARE = 0.2;
 
 /** Whether a leader timed out on a follower that it had last heard at the end of its sync. */
 const wasNeverHeard = (servingFrom: Instant, { myid }: Server, servers: readonly Server[]): boolean =>
   servers.some((leader) => {
     const dueAt = shift(servingFrom, timeoutAt(leader, servingFrom));
-    const around = { from: shift(dueAt, -MAX_HEARD_MS), to: shift(dueAt, MAX_HEARD_MS) };
+    const marginMs = MAX_HEARD_SHARE * leader.pingMs;
+    const around = { from: shift(dueAt, -marginMs), to: shift(dueAt, marginMs) };
     return troublesBetween(leader, around).some(
       ({ category, learnerId }) => category === 'learner-silence' && myid !== undefined && learnerId === myid,
     );

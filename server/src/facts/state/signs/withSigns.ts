@@ -63,7 +63,8 @@ async function stopBefore(
 
 /** Cuts out of a run each silence of its log in which its JVM ended, or its port refused. */
 async function withoutAbsences(run: RolePeriod, server: Server, witnesses: Witnesses): Promise<RolePeriod[]> {
-  const exits = await signsThat('ended', server, run, witnesses);
+  // The line that ends a silence may be that of a second process.
+  const exits = run.hasSecondStart ? [] : await signsThat('ended', server, run, witnesses);
   const refusals = await signsThat('not reached', server, run, witnesses);
   const periods: RolePeriod[] = [];
   let rest = run;
