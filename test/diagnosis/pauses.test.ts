@@ -112,7 +112,7 @@ describe('a server that drops out', () => {
     await checkDiagnosis(
       'frozen/process',
       { ...dropped(), 'zk-1/gc.log': later },
-      { ...expected, words: /its host, too little CPU, a GC pause, a blocked/ },
+      { ...expected, words: /its host, a GC pause, a blocked/ },
     );
     await checkDiagnosis(
       'frozen/process',

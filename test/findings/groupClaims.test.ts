@@ -168,7 +168,7 @@ describe('a claim of absence', () => {
     };
     const suspectsWith = async (gcLog: string): Promise<string> =>
       (await diagnose({ ...files, 'zk-1/gc.log': gcLog })).incidents[0]?.words ?? '';
-    assert.match(await suspectsWith(busy), /its host, too little CPU, a GC pause, a blocked/);
+    assert.match(await suspectsWith(busy), /its host, a GC pause, a blocked/);
     assert.match(await suspectsWith(busy + gc('10:55:00', 'Young', 5)), /its host, a blocked/);
   });
 

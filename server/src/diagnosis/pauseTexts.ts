@@ -42,7 +42,5 @@ const longestOf = (findings: readonly Paused[]): OutageFinding['pause'] =>
 /** Lists the causes that fit a silent log. Only a GC log can rule out a GC pause. */
 export const silenceSuspects = (hasGcLog: boolean): string =>
   hasGcLog
-    ? t('a freeze of the process or its host, too little CPU, a blocked thread, or a stalled link')
-    : t(
-        'a freeze of the process or its host, too little CPU, a GC pause, a blocked thread, or a stalled link',
-      );
+    ? t('a freeze of the process or its host, a blocked thread, or a stalled link')
+    : t('a freeze of the process or its host, a GC pause, a blocked thread, or a stalled link');

@@ -112,7 +112,7 @@ export const keptQuorumText = (role?: RolePeriod['role']): string =>
   role === 'standalone' ? t('The standalone ZooKeeper server was running.') : t('ZooKeeper kept its quorum.');
 
 export const marginText = ({ margin }: DiagnosedIncident): string | undefined =>
-  margin && t('{0} of {1} servers are left. One more failure would stop writes.', margin.left, margin.voters);
+  margin && t('{0} of {1} servers are left, with none to spare.', margin.left, margin.voters);
 
 /** Leaves out the sentence about the quorum where it adds nothing, and a length that it or the headline states too. */
 export function withoutRedundant(

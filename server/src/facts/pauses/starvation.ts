@@ -2,11 +2,12 @@
 // packets all at once, so those count as one sign.
 import { t } from '#translate';
 import { cachedAsync } from '../../log/cached.ts';
-import { instant, type Interval, lengthOf, shift } from '../../log/instant.ts';
+import { type Instant, instant, type Interval, lengthOf, shift } from '../../log/instant.ts';
+import { SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import type { Action } from '../actions/action.ts';
-import type { Cluster, Server } from '../cluster.ts';
+import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
 import { asEvidence, asTimeMark, type Evidence, lineLocationOf, lineOfRole } from '../evidence.ts';
 import { excerptFrom, type ExcerptRecord } from '../excerpts/excerptRecords.ts';
 import { stepsWithoutWait } from '../excerpts/slowSteps.ts';
@@ -91,11 +92,18 @@ function burstSign(records: readonly ExcerptRecord[], { server, to }: ServerOuta
 /** Lists the slow steps, the slowest first. */
 const slowStepSigns = (records: readonly ExcerptRecord[], server: Server): CpuSign[] =>
   stepsWithoutWait(records, MIN_SLOW_STEP_MS)
+    .filter(({ after }) => !endsWithFsync(after.at, server))
     .sort((a, b) => b.ms - a.ms)
     .map(({ after, ms }) => ({
       text: t('It needed {0} for a step that takes milliseconds.', formatDuration(ms)),
       evidence: asEvidence(after, t('{0} needed {1} for one step', serverName(server), formatDuration(ms))),
     }));
+
+/** Whether a step ended when a slow fsync did. It then waited for the disk, through a lock. */
+const endsWithFsync = (at: Instant, server: Server): boolean =>
+  troublesBetween(server, { from: shift(at, -SAME_EVENT_MS / 2), to: shift(at, SAME_EVENT_MS / 2) }).some(
+    ({ category }) => category === 'disk-slow',
+  );
 
 /** Lists the GCs that got almost no CPU time, the longest first. */
 async function slowGcSigns(server: Server, span: Interval): Promise<CpuSign[]> {
