@@ -84,7 +84,7 @@ function cutOffWith({ server, from, lostRole }: DiagnosedOutage, { outages }: Di
 
 const checkBetweenSides = ({ cutOff, quorum }: Sides): string =>
   t(
-    'Check what connects {0} to {1}, such as a switch, an uplink or a firewall. Within each group, packets got through.',
+    'Check what connects {0} to {1}: a switch, an uplink or a firewall.',
     formatServerList(cutOff),
     formatServerList(quorum),
   );
