@@ -122,12 +122,16 @@ ${time}.030 ERROR ServiceUtils: Exiting JVM with code 2`;
     );
   });
 
-  it('does not last, if a client got a session at that address afterwards', async () => {
+  it('is no outage, if a client got a session at that address afterwards', async () => {
+    const withClient = (line: string): Files => ({
+      ...alone(portTaken('10:00:00')),
+      'app/app.log': kafkaLog(line),
+    });
     const isOpen = async (line: string): Promise<unknown[]> =>
-      (await diagnose({ ...alone(portTaken('10:00:00')), 'app/app.log': kafkaLog(line) })).incidents.map(
-        ({ open }) => open,
-      );
-    assert.deepEqual(await isOpen(connects('10:00:20')), [undefined]);
+      (await diagnose(withClient(line))).incidents.map(({ open }) => open);
+    const { incidents, problems } = await diagnose(withClient(connects('10:00:20')));
+    assert.deepEqual(incidents, []);
+    assert.match(problems.map(({ words }) => words).join(), /second process/);
     for (const line of [
       connects('09:59:00'),
       connects('10:00:20', 'localhost/127.0.0.1:2182'),
