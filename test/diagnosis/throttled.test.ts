@@ -8,8 +8,9 @@ import {
   ensemble,
   type Files,
   follows,
+  leads,
 } from '../support/diagnosis.ts';
-import { accepts, dropsFollower } from '../support/faults.ts';
+import { accepts, dropsFollower, looks, losesLeader } from '../support/faults.ts';
 
 /** Formats a number of ms after 10:01:00. */
 const at = (ms: number): string => new Date(Date.UTC(2026, 2, 2, 10, 1) + ms).toISOString().slice(11, 23);
@@ -83,6 +84,30 @@ describe('a server with too little CPU', () => {
       ['systemctl set-property backup CPUQuota=2%'],
     ])
       await checkNoDiagnosis('cpu-starved/throttled', withCommands(dropout(SLOW), ...commands));
+  });
+
+  it('is suspected if its quota was set just as it stalled, and not if that was later', async () => {
+    const wordsWith = async (stalledAtMs: number): Promise<string> => {
+      const [lostAt, resumedAt] = [at(stalledAtMs + 10_000), at(stalledAtMs + 14_000)];
+      const electedAt = at(stalledAtMs + 10_500);
+      const files = ensemble({
+        1: [losesLeader(lostAt), follows(electedAt)],
+        2: [losesLeader(lostAt), leads(electedAt, 2)],
+        3: [
+          accepts(1),
+          accepts(2),
+          probe(stalledAtMs),
+          dropsFollower(resumedAt, 1),
+          looks(resumedAt),
+          follows(at(stalledAtMs + 15_000)),
+        ],
+      });
+      const secure = withCommands({}, QUOTA)['zk-1/secure']?.replace('zk-1', 'zk-3') ?? '';
+      return (await diagnose({ ...files, 'zk-3/secure': secure })).incidents[0]?.words ?? '';
+    };
+    // The command runs 40 s before 10:01:00.
+    assert.match(await wordsWith(-40_000), /limited it to 2% of one core/);
+    assert.doesNotMatch(await wordsWith(-48_000), /limited it/);
   });
 
   it('is only a possible cause with one sign, and the first step tests it', async () => {

@@ -3,7 +3,7 @@
 import { t } from '#translate';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, instant, type Interval, lengthOf, shift } from '../../log/instant.ts';
-import { SAME_EVENT_MS } from '../../log/tolerances.ts';
+import { CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import type { Action } from '../actions/action.ts';
@@ -62,8 +62,10 @@ export const starvationOf = cachedAsync(
     const repeated = [burstSign(records, outage), ...lists.map((signs) => signs.length > 1 && signs[0])];
     const single = lists.find((signs) => signs.length === 1)?.[0] ?? (await unreadSign(outage, cluster));
     const found = { repeated: repeated.filter((sign) => !!sign), single, quota: undefined };
-    const hasStalled = signsOf(found).length > 0 || (await findCausingPause(outage, cluster)) !== undefined;
-    return hasStalled ? { ...found, quota: await quotaSign(outage, cluster) } : found;
+    const pause = await findCausingPause(outage, cluster);
+    if (!pause && signsOf(found).length === 0) return found;
+    const stalledBy = pause ? shift(pause.from, CLOCK_TOLERANCE_MS) : shift(from, -server.timeoutMs / 2);
+    return { ...found, quota: await quotaSign(server, stalledBy, cluster) };
   },
 );
 
@@ -130,8 +132,7 @@ const QUOTA = /\bCPUQuota=(?<percent>[\d.]*)%?|\s--cpus[= ](?<cores>[\d.]+)/;
 const NAMES_ZOOKEEPER = /zookeeper|\b(?:zk|zoo)/i;
 
 /** Finds the last command that set the CPU quota of ZooKeeper's unit or container, if that is below one core. */
-async function quotaSign({ server, from }: ServerOutage, cluster: Cluster): Promise<CpuSign | undefined> {
-  const setBy = from - server.timeoutMs / 2;
+async function quotaSign(server: Server, setBy: Instant, cluster: Cluster): Promise<CpuSign | undefined> {
   const command = (await quotaCommandsOf(server, cluster)).findLast(({ at }) => at <= setBy);
   const setting = QUOTA.exec(command?.what ?? '');
   const { percent, cores } = setting?.groups ?? {};
