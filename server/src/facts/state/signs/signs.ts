@@ -116,9 +116,9 @@ async function findJvmExits(server: Server): Promise<Instant[]> {
     const run = await jvmRunOf(log).catch(() => undefined);
     if (!run?.hasExited || run.startedAt === undefined) continue;
     const exit = clock.toInstant(stamp(run.to));
-    const leadMs =
-      (lastPeriod(server, 'starting', exit)?.from ?? NaN) - clock.toInstant(stamp(run.startedAt));
-    if (Math.abs(leadMs) < STARTUP_MS) times.push(exit);
+    const jvmStart = clock.toInstant(stamp(run.startedAt));
+    const serverStart = lastPeriod(server, 'starting', exit)?.from;
+    if (serverStart !== undefined && Math.abs(serverStart - jvmStart) < STARTUP_MS) times.push(exit);
   }
   return times;
 }
