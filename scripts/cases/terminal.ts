@@ -20,9 +20,15 @@ export interface Output {
  * long as 30 commands to compile the product.
  */
 const MAX_PROCESS_BYTES = 1.5e9;
-/** Fewer GCs save time on small cases. */
-export const V8_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=128'];
+/** Fewer GCs save time on small cases, and so does code that stays compiled. */
+export const V8_FLAGS = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=128',
+  '--initial-old-space-size=768',
+  '--no-flush-bytecode',
+];
 const TIMEOUT_MS = 300_000;
+const EXIT_LIMIT_MS = 30_000;
 
 /** Runs the `log-lens` of a build, one command at a time. */
 export class Terminal {
@@ -69,7 +75,10 @@ export class Terminal {
   }
 
   close(): void {
-    this.#host?.disconnect();
+    const host = this.#host;
     this.#host = undefined;
+    host?.disconnect();
+    // A process that does not exit would keep this one alive.
+    setTimeout(() => host?.kill('SIGKILL'), EXIT_LIMIT_MS).unref();
   }
 }

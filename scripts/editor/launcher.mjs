@@ -4,7 +4,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { openPage } from './chromium.mjs';
+import { openPage, PAINTED } from './chromium.mjs';
 import { readCommandLine } from './commandLine.mjs';
 import { ensureVsCodeServer } from './installServer.mjs';
 import { SetupError } from './programs.mjs';
@@ -56,10 +56,9 @@ async function launch() {
     env: { LOG_LENS_TEST_OUTPUT: outputFile, LOG_LENS_TEST_ENTRY: request.tests ?? '' },
   });
   void server.exited.then(() => end(crashExitCode, 'The VS Code server ended.'));
-  page = await openPage(runFolder);
+  page = await openPage(runFolder, { paints: !request.tests });
   page.on('crash', () => end(crashExitCode, 'The workbench page crashed.'));
   if (isVerbose) page.on('console', (message) => console.error(`[workbench] ${message.text()}`));
-  if (request.tests) await page.addInitScript(skipPainting);
   await page.exposeFunction('codeAutomationLog', () => {});
   await page.exposeFunction('codeAutomationExit', (code) => void end(code));
   await page.goto(
@@ -68,14 +67,6 @@ async function launch() {
   );
   if (request.tests) setTimeout(endOnTimeout, limitMs);
   endWithParent();
-}
-
-/** Keeps layout and focus, but paints nothing, which is slow without a GPU. Runs in the page. */
-function skipPainting() {
-  const { document, CSSStyleSheet } = globalThis;
-  const sheet = new CSSStyleSheet();
-  sheet.replaceSync(':root { opacity: 0 }');
-  document.adoptedStyleSheets.push(sheet);
 }
 
 /** Exits if the parent process dies, so that the server and the browser do not outlive it. */
@@ -112,8 +103,7 @@ function relayFile(file) {
 async function endOnTimeout() {
   const screenshot = path.join(artefacts, 'vscode-timeout.png');
   fs.mkdirSync(artefacts, { recursive: true });
-  const style = ':root { opacity: 1 !important }';
-  await page.screenshot({ path: screenshot, style, timeout: 10_000 }).catch(() => {});
+  await page.screenshot({ path: screenshot, style: PAINTED, timeout: 10_000 }).catch(() => {});
   await end(
     timeoutExitCode,
     `The tests did not end within ${limitMs / 1000} s; the screen then: ${screenshot}`,

@@ -17,8 +17,9 @@ const SHUTDOWN_LIMIT_MS = 15_000;
  * @param {object} [options]
  * @param {string} [options.extension] the folder or .vsix of the extension; defaults to the project
  * @param {Record<string, string | undefined>} [options.env] changes to the server's environment
+ * @param {boolean} [options.paints] whether windows are painted all the time, and not only by `saveScreenshot`
  */
-export async function startEditorHost({ extension = projectRoot, env } = {}) {
+export async function startEditorHost({ extension = projectRoot, env, paints = false } = {}) {
   const runFolder = createRunFolder();
   const dataFolder = path.join(runFolder, 'data');
   const inUserData = (name) => path.join(dataFolder, 'data/User', name);
@@ -38,10 +39,14 @@ export async function startEditorHost({ extension = projectRoot, env } = {}) {
       extensions: [extension],
       // The installed package runs beside all built-in extensions, as it does for users.
       isLean: extension === projectRoot,
-      // Each of its processes would parse the certificates, and none needs them.
-      env: { NODE_EXTRA_CA_CERTS: undefined, ...env },
+      env: {
+        // Each of its processes would parse the certificates, and none needs them.
+        NODE_EXTRA_CA_CERTS: undefined,
+        NODE_COMPILE_CACHE: extension === projectRoot ? path.join(runFolder, 'compiled') : undefined,
+        ...env,
+      },
     });
-    const firstPage = await openPage(runFolder);
+    const firstPage = await openPage(runFolder, { paints });
     context = firstPage.context();
     // All pages of the server share a process. While this one is open, that keeps VS Code's compiled code.
     await firstPage.goto(new URL('/version', server.urlFor({})).href);

@@ -59,10 +59,13 @@ async function runAll({ files, only = '' }) {
 
 /** Keeps the journeys that install the package together, because each switch to or from it restarts VS Code. */
 function inRunningOrder(names) {
-  const installs = (name) =>
-    fs.readFileSync(path.join(journeysFolder, name), 'utf8').includes('packagedExtension');
   return names.toSorted().sort((a, b) => Number(installs(a)) - Number(installs(b)));
 }
+
+const installs = (name) =>
+  /packagedExtension|openInstalled|growingLogs/.test(
+    fs.readFileSync(path.join(journeysFolder, name), 'utf8'),
+  );
 
 /** @returns {Promise<Error | undefined>} the error, if the journey failed */
 async function runJourney(journey, fileName, windows) {

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { PAINTED } from '../../scripts/editor/chromium.mjs';
 import { artefacts } from '../runner/testFiles.mjs';
 import { waitUntilStill } from './waitUntilStill.mjs';
 
@@ -13,7 +14,7 @@ const FRAMES_OF_SCREENSHOT = 3;
  */
 export async function saveScreenshot(page, name) {
   const file = path.join(artefacts, `${name}.png`);
-  await page.screenshot({ path: file, animations: 'disabled' });
+  await page.screenshot({ path: file, animations: 'disabled', style: PAINTED });
   return file;
 }
 

@@ -13,7 +13,7 @@ import { workbenchParts } from './workbenchParts.mjs';
 
 /** Opens a window with its own server and browser. Takes the options of `startEditorHost` and `openWindow`. */
 export async function openWorkbench({ extension, ...options } = {}) {
-  const host = await startEditorHost({ extension });
+  const host = await startEditorHost({ extension, paints: true });
   try {
     return { ...(await openWindow(host, options)), close: host.stop };
   } catch (error) {

@@ -5,7 +5,13 @@ import { root } from './testFiles.mjs';
 /** The time zone is the same on every machine, and not UTC, which would hide a dependence on the local one. */
 export const TEST_ENVIRONMENT = { TZ: 'America/New_York' };
 /** Less compiling and fewer GCs save a fifth of the CPU time of these short, allocation-heavy processes. */
-export const V8_FLAGS = ['--no-turbo-inlining', '--min-semi-space-size=64', '--max-semi-space-size=128'];
+export const V8_FLAGS = [
+  '--no-turbo-inlining',
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=128',
+  '--initial-old-space-size=768',
+  '--no-flush-bytecode',
+];
 
 /**
  * Matches test files that cannot share a process. They measure the whole process (executed steps, bytes read,
