@@ -76,9 +76,10 @@ export class Terminal {
 
   close(): void {
     const host = this.#host;
+    if (!host) return;
     this.#host = undefined;
-    host?.disconnect();
+    host.disconnect();
     // A process that does not exit would keep this one alive.
-    setTimeout(() => host?.kill('SIGKILL'), EXIT_LIMIT_MS).unref();
+    setTimeout(() => host.kill('SIGKILL'), EXIT_LIMIT_MS).unref();
   }
 }

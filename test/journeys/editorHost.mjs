@@ -23,6 +23,7 @@ export async function startEditorHost({ extension = projectRoot, env, paints = f
   const runFolder = createRunFolder();
   const dataFolder = path.join(runFolder, 'data');
   const inUserData = (name) => path.join(dataFolder, 'data/User', name);
+  const isWorkingCopy = extension === projectRoot;
   let server;
   let context;
   const stop = async () => {
@@ -38,11 +39,12 @@ export async function startEditorHost({ extension = projectRoot, env, paints = f
       dataFolder,
       extensions: [extension],
       // The installed package runs beside all built-in extensions, as it does for users.
-      isLean: extension === projectRoot,
+      isLean: isWorkingCopy,
       env: {
         // Each of its processes would parse the certificates, and none needs them.
         NODE_EXTRA_CA_CERTS: undefined,
-        NODE_COMPILE_CACHE: extension === projectRoot ? path.join(runFolder, 'compiled') : undefined,
+        // The windows share compiled code. The installed package keeps its own, as it does for users.
+        NODE_COMPILE_CACHE: isWorkingCopy ? path.join(runFolder, 'compiled') : undefined,
         ...env,
       },
     });

@@ -59,13 +59,15 @@ async function runAll({ files, only = '' }) {
 
 /** Keeps the journeys that install the package together, because each switch to or from it restarts VS Code. */
 function inRunningOrder(names) {
-  return names.toSorted().sort((a, b) => Number(installs(a)) - Number(installs(b)));
+  return names.toSorted().sort((a, b) => Number(installsPackage(a)) - Number(installsPackage(b)));
 }
 
-const installs = (name) =>
-  /packagedExtension|openInstalled|growingLogs/.test(
-    fs.readFileSync(path.join(journeysFolder, name), 'utf8'),
-  );
+/** Whether a journey, or a helper that it imports, uses the .vsix. */
+function installsPackage(name) {
+  if (name === 'packagedExtension.mjs') return true;
+  const source = fs.readFileSync(path.join(journeysFolder, name), 'utf8');
+  return source.matchAll(/ from '\.\/([\w.]+)'/g).some(([, helper]) => installsPackage(helper));
+}
 
 /** @returns {Promise<Error | undefined>} the error, if the journey failed */
 async function runJourney(journey, fileName, windows) {
