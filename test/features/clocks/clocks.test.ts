@@ -64,6 +64,12 @@ describe('clocks, measured from one real election', () => {
     assert.equal(clockOf(answer, 'node3').zoneTold, undefined);
   });
 
+  it('do not take a clock that is days ahead for a time zone', async () => {
+    const zones = ['node3', 'node9'].map((pattern) => ({ pattern, value: '+08:00' }));
+    const answer = await clocksOf(fixture, { node2: { aheadMs: 5 * 86_400_000 } }, { zones });
+    assert.equal(clockOf(answer, 'node2').zoneTold, undefined);
+  });
+
   it('have an unknown skew if the logs show no messages between servers', async () => {
     const [first, second] = Object.entries(fixture).map(([path, text]) => [
       path,

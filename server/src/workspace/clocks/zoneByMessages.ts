@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { instant } from '../../log/instant.ts';
-import { formatOffset, offsetMinutes } from '../../log/zone.ts';
+import { formatOffset, isOffset, offsetMinutes } from '../../log/zone.ts';
 import type { NodeClock } from '../../protocol/clocks.ts';
 import type { Ensemble, Member } from '../nodes/ensemble.ts';
 import type { NodeSkews } from './skew/measureSkews.ts';
@@ -46,6 +46,7 @@ export function zoneByMessages(
   if (offsets.size !== 1 || quarters === undefined || at === undefined || !Number.isFinite(at))
     return undefined;
   const minutes = offsetMinutes(clock.zone.name, instant(at)) + quarters * QUARTER_HOUR_MINUTES;
+  if (!isOffset(minutes)) return undefined;
   const name = formatOffset(minutes);
   const counts = Object.fromEntries(firstEra?.counts ?? []);
   const messages = messageText(counts);
