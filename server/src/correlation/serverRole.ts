@@ -47,6 +47,7 @@ function roleInState(state: State, member: Member, at: Instant): ServerRole {
     const isOwnLine = at === own?.from || at === own?.to;
     return own?.role === 'unknown' || (isOwnLine && !absence) ? roleInPeriod(own, member) : {};
   }
+  if (period.from < at && at < (period.electsFrom ?? at)) return withoutRole(state, at);
   const hasServed = isServing(period) && (period.beganBefore ?? (period.servingFrom ?? period.from) <= at);
   if (process === 'unresponsive' || (hasServed && (absence || serving === 'no')))
     return serving === 'no' ? withoutRole(state, at) : {};
@@ -106,7 +107,7 @@ function rolesTakenIn({ from, to }: Span, member: Member, history: History): Rol
     // A server that resumes after a pause, or whose log begins, takes no new role.
     if (start === from || period.beganBefore) previous = period;
     else if (roleInState(state, member, start).role === period.role) {
-      roles.push({ ...period, from: start });
+      roles.push({ ...period, from: instant(Math.max(start, period.electsFrom ?? start)) });
       previous = period;
     }
   }

@@ -77,6 +77,8 @@ export type RoleChange =
   /** The role is lost. `role` is set if the record says which, and `hasNotServed` if it says that too. */
   | {
       readonly kind: 'lost';
+      /** Set if shutting the role down was slow: how much later the election began. */
+      readonly shutdownMs?: number;
       readonly role?: Role;
       readonly hasNotServed?: true;
       readonly hasTimedOut?: true;

@@ -1,6 +1,7 @@
 import type { Stamp } from '../log/instant.ts';
 import { RoleChangeFilter } from '../log/roleChangeFilter.ts';
 import type { Role, RoleChange } from '../log/server.ts';
+import { SAME_EVENT_MS } from '../log/tolerances.ts';
 import type { ProcessBoundary } from './processStart.ts';
 
 /** A role change and the record that states it. */
@@ -63,6 +64,17 @@ const confirms = ({ change, stamp }: FoundRoleChange, last: FoundRoleChange | un
   roleAfter(change) === roleAfter(last.change) &&
   Math.abs(stamp - last.stamp) <= MAX_CONFIRMATION_MS;
 
+/** A role is shut down in milliseconds, or in a second if a thread is slow to stop. */
+const MAX_USUAL_SHUTDOWN_MS = 2_000;
+
+/** Whether a learner needed long from its leader's last word of the sync until it took part in writes. */
+const endsSlowStart = ({ change, stamp }: FoundRoleChange, last: FoundRoleChange | undefined): boolean =>
+  last?.change.kind === 'serves' &&
+  last.change.role === undefined &&
+  change.kind === 'serves' &&
+  change.role === 'following' &&
+  stamp - last.stamp > SAME_EVENT_MS;
+
 /** Collects role changes in file order, and drops those that add nothing new. */
 export class RoleChangeCollector {
   readonly #changes: FoundRoleChange[] = [];
@@ -85,8 +97,10 @@ export class RoleChangeCollector {
       if (this.#peerAddresses.length < MAX_PEER_ADDRESSES)
         this.#peerAddresses.push({ serverId, address, line });
       if (shows) this.add({ ...found, change: { kind: 'shows', role: shows } });
-    } else if (confirms(found, this.#changes.at(-1))) this.#changes.splice(-1, 1, found);
+    } else if (confirms(found, this.#changes.at(-1)) || endsSlowStart(found, this.#changes.at(-1)))
+      this.#changes.splice(-1, 1, found);
     else {
+      if (change.kind === 'role' && change.role === 'looking') this.#noteEndOfShutdown(stamp);
       if (change.kind === 'serves' && change.role && Number.isFinite(stamp))
         this.add({ ...found, change: { kind: 'has-role', role: change.role } });
       // In a filtered log, one election can follow another without a role in between.
@@ -116,6 +130,16 @@ export class RoleChangeCollector {
         lines: new Float64Array(lines),
       },
     };
+  }
+
+  /** Records how long the last role took to shut down, if this is the first election since. */
+  #noteEndOfShutdown(stamp: Stamp): void {
+    const index = this.#changes.findLastIndex(({ change }) => change.kind !== 'has-served');
+    const loss = this.#changes[index];
+    if (loss?.change.kind !== 'lost' || !Number.isNaN(this.#electionAt)) return;
+    const shutdownMs = stamp - loss.stamp;
+    if (shutdownMs > MAX_USUAL_SHUTDOWN_MS)
+      this.#changes[index] = { ...loss, change: { ...loss.change, shutdownMs } };
   }
 
   #addLostPeer(serverId: number, stamp: number, line: number): void {

@@ -140,7 +140,17 @@ function withDatedEnds(member: Member, history: History): Member {
     const next = dated[index + 1];
     return next?.startsAtLastRecord ? { ...period, to: next.from } : period;
   });
-  return { ...member, periods: withUnknownEnds(periods) };
+  return { ...member, periods: withUnknownEnds(periods).flatMap(withSlowShutdown) };
+}
+
+/** Splits off the time in which a server had lost its role, and was not looking for a leader yet. */
+function withSlowShutdown({ electsFrom, ...period }: RolePeriod): RolePeriod[] {
+  if (electsFrom === undefined || electsFrom <= period.from || electsFrom > period.to) return [period];
+  const { location: _location, ...election } = period;
+  return [
+    { ...period, role: 'unknown', to: electsFrom, note: t('not serving; still shutting down its last role') },
+    { ...election, from: electsFrom },
+  ];
 }
 
 function toProtocolNode(

@@ -8,16 +8,23 @@ import type { RoleSpan } from '../../protocol/timeline.ts';
 /** Returns the roles of a server in a span, split where it started and stopped serving clients. */
 export function rolesIn(server: Server, span: Interval, history: History): RoleSpan[] {
   const spans: RoleSpan[] = [];
+  const append = (next: RoleSpan): void => {
+    const last = spans.at(-1);
+    if (last?.role === next.role && last.epoch === next.epoch && last.serving === next.serving)
+      last.to = next.to;
+    else spans.push(next);
+  };
   for (const { from, to, states, stalled } of history.phasesIn(span)) {
     const state = states.find((other) => other.server === server);
     if (!state?.period) continue;
-    const { role: known = 'unknown', epoch } = knownPeriodOf(state) ?? {};
+    const { role: known = 'unknown', epoch, electsFrom = from } = knownPeriodOf(state) ?? {};
     // A server that its peers only stopped hearing may as well be down.
     const role = known === 'looking' && state.process === 'unresponsive' ? 'unavailable' : known;
-    const last = spans.at(-1);
     const serving = state.serving === 'yes' && !stalled?.includes(server);
-    if (last?.role === role && last.epoch === epoch && last.serving === serving) last.to = to;
-    else spans.push({ role, ...(epoch !== undefined && { epoch }), from, to, serving });
+    const shutDownAt = known === 'looking' ? Math.min(to, Math.max(from, electsFrom)) : from;
+    if (shutDownAt > from) append({ role: 'unavailable', from, to: shutDownAt, serving });
+    if (shutDownAt < to || from === to)
+      append({ role, ...(epoch !== undefined && { epoch }), from: shutDownAt, to, serving });
   }
   return spans;
 }

@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import type { Instant } from '../../log/instant.ts';
+import { type Instant, shift } from '../../log/instant.ts';
 import type { FileLocation, Role, RoleChange } from '../../log/server.ts';
 import { EXITING_MS } from '../../log/tolerances.ts';
 import { type DatedRoleChange, HAS_EPOCH, type LogRoleHistory, type RolePeriod } from './roles.ts';
@@ -236,7 +236,8 @@ class RoleTracker {
     if (current.role === 'leading' && hasQuorum) current.servingFrom ??= at;
   }
 
-  #loseRole({ role, hasNotServed, hasTimedOut }: ChangeOf<'lost'>, { at, location }: ChangeLine): void {
+  #loseRole(change: ChangeOf<'lost'>, { at, location }: ChangeLine): void {
+    const { role, hasNotServed, hasTimedOut, shutdownMs } = change;
     const current = this.#current;
     if (current) this.#doubtSync(current, at);
     if (current?.role === 'unknown' && role) {
@@ -249,6 +250,8 @@ class RoleTracker {
     if (hasNotServed) delete current?.beganBefore;
     if (this.#failure && current?.role !== 'unknown') this.#fail(at, location);
     else if (current?.role !== 'looking') this.#begin('looking', at, location);
+    const next = this.#current;
+    if (next && next !== current && shutdownMs !== undefined) next.electsFrom = shift(at, shutdownMs);
     if (this.#isAtLevelWarn) this.#begin('unknown', at);
   }
 

@@ -31,6 +31,8 @@ export interface RolePeriod {
   readonly silentSince?: Instant;
   /** For `down`: set if a process could not start because another one held its port. */
   readonly isPortTaken?: true;
+  /** For `looking`: when the election began, if the server first needed long to shut its last role down. */
+  readonly electsFrom?: Instant;
   /** For a learner: set if it truncated its log, because it had transactions that its new leader lacked. */
   readonly isTruncated?: true;
   /** For a learner: set if it timed out waiting for its leader. */
