@@ -54,25 +54,34 @@ export async function readCollection(snapshot: Snapshot, options: Options = {}):
   return collection;
 }
 
+/** A starved server writes its lines up to this late. */
+const MIN_STEP_MS = 20_000;
+
 async function readLines(snapshot: Snapshot): Promise<Line[]> {
   const lines: Line[] = [];
   for (const { log, clock } of originalLogs(await allDatedLogs(snapshot, {}), snapshot).filter(hasDates)) {
     const format = log.recognition.format.id;
     if (log.decoded || log.dialect.describesState) continue;
+    let latest = -Infinity;
     await log.read(async (bytes) => {
       for await (const batch of eachRecordOfLog(chunksOf(bytes), log))
         for (const { line, stamp, message, level, kind, fields } of batch) {
           if (!Number.isFinite(stamp)) continue;
+          const instant = clock.toInstant(stamp);
+          latest = Math.max(latest, instant);
+          // After a step back that was not corrected, a line's time proves nothing.
+          if (format === 'zookeeper' && latest - instant > MIN_STEP_MS) continue;
           const thread = String(fields['thread'] ?? '');
           const pauseMs = format === 'gc' && kind === 'pause' ? Number(fields['durationMs'] ?? 0) : 0;
           lines.push({
             uri: log.uri,
             line,
-            instant: clock.toInstant(stamp),
+            instant,
             format,
             message,
             level,
             thread,
+            logger: String(fields['class'] ?? ''),
             pauseMs,
           });
         }

@@ -1,5 +1,5 @@
 // What must hold between the fields of the answers and the lines of any logs. No invariant reads our own wording.
-import { dirname } from 'node:path/posix';
+import { basename, dirname } from 'node:path/posix';
 import type { Span } from '../../server/src/log/instant.ts';
 import type { Incident, NodeRole, Outage } from '../../server/src/protocol/index.ts';
 import { type Collection, isLongPause } from './collection.ts';
@@ -291,10 +291,12 @@ export const COLLECTION_INVARIANTS = {
     }),
 
   'Correlate finds the pause on its line': ({ correlations }) =>
-    correlations.map(({ pivot, answer: { still = [], gc = [] } }) => [
-      gc[0] ?? {},
-      isLongPause(pivot) && still.length === 0 && gc.every(({ verdict }) => verdict !== 'paused') && pivot,
-    ]),
+    correlations.map(({ pivot, answer: { still = [], gc = [] } }) => {
+      // The pause of another JVM on a server's host is named, but is not the server's.
+      const isDenied = gc.some(({ logs, verdict }) => logs.includes(pivot.uri) && verdict !== 'paused');
+      const isNamed = gc.some(({ verdict, words }) => verdict === 'paused' || words.includes(nameOf(pivot)));
+      return [gc[0] ?? {}, isLongPause(pivot) && still.length === 0 && (isDenied || !isNamed) && pivot];
+    }),
 
   'Correlate describes the occurrence at its line': ({ correlations, lines }) =>
     correlations.map(({ pivot, answer: { incident, keyLines = [] } }) => {
@@ -328,6 +330,8 @@ const EXPIRY = /has expired|Expiring session|Session expired event/;
 
 const rolesOf = ({ roles }: AuditedServer, ...names: string[]): NodeRole[] =>
   roles.filter(({ role }) => names.includes(role));
+
+const nameOf = ({ uri }: Line): string => decodeURIComponent(basename(uri));
 
 const isExact = ({ startUnknown, endUnknown }: Outage): boolean => !startUnknown && !endUnknown;
 

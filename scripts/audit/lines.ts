@@ -11,6 +11,7 @@ export interface Line {
   readonly message: string;
   readonly level?: string | undefined;
   readonly thread?: string;
+  readonly logger?: string;
   readonly pauseMs?: number;
 }
 

@@ -46,6 +46,8 @@ export const VOTER_ROLES: ReadonlySet<string> = new Set(['looking', 'following',
 /** An election takes 200 ms, so a vote whose result arrives sooner had been queued. */
 const QUEUED_MS = 190;
 
+const HIERARCHICAL = /QuorumHierarchical$/;
+
 const inTimeOrder = <Item extends Line>(lines: Item[]): Item[] => lines.sort((a, b) => a.instant - b.instant);
 
 export const ensemblesOf = (collection: Collection): AuditedEnsemble[] =>
@@ -56,7 +58,11 @@ export const ensemblesOf = (collection: Collection): AuditedEnsemble[] =>
       .map((node) => serverOf(node, incidents, collection));
     const votes = inTimeOrder(servers.flatMap(({ lines }) => votesIn(lines)));
     const sessions = inTimeOrder(servers.flatMap((server) => server.sessions));
-    const searches = votes.filter((vote) => provesSearch(vote, votes, servers));
+    // With groups and weights, most voters may look for a leader while the others keep the quorum.
+    const hasWeights = servers.some(({ lines }) =>
+      lines.some(({ logger }) => HIERARCHICAL.test(logger ?? '')),
+    );
+    const searches = hasWeights ? [] : votes.filter((vote) => provesSearch(vote, votes, servers));
     return { ...cluster, servers, incidents, sessions, votes, searches };
   });
 
