@@ -86,6 +86,14 @@ describe('the summary', () => {
     ]);
   });
 
+  it('ranks a write outage that cost sessions above a follower that is out while writes go on', () => {
+    const out = incident('network/host-unreachable', { open: true });
+    const cut = incident('network/leader-cut-off', { noWritesMs: 7_000, sessionsExpired: 6 });
+    assert.equal(orderOf([out, cut])[0], 'network/leader-cut-off');
+    assert.equal(orderOf([out, { ...cut, sessionsExpired: 0 }])[0], 'network/host-unreachable');
+    assert.equal(orderOf([{ ...out, kind: 'quorum-lost' }, cut])[0], 'network/host-unreachable');
+  });
+
   it('has one entry for a setting that all servers share, whichever server it affects', () => {
     const servers = [1, 2, 3].map((myid) => ({ node: `zk-${myid}`, myid }));
     const incidentOnEach = (blamedServers: (first: (typeof servers)[number]) => typeof servers): Incident[] =>

@@ -27,6 +27,7 @@ import {
   HARMS,
   isLeftDown,
   isLongWriteStop,
+  isOrderlyRestart,
   longestOutageMs,
   mostHarmful,
   writesAtRiskMs,
@@ -97,12 +98,28 @@ export function rankFindings({ incidents, problems, recurrences }: Findings): Su
     return condition !== undefined && !isLasting(other.entry) && mayExplain(condition, findingsOf(other));
   };
   const leading = candidates.filter(({ entry }) => problemOf(entry, problems)?.chronic);
-  const ordered = candidates.flatMap((other) => [
-    ...leading.filter((first) => precedes(first, other)),
-    other,
-  ]);
+  const incidentsOf = ({ entry }: SummaryCandidate): Incident[] =>
+    entry.incidents.map((index) => incidents[index] as Incident);
+  // What cost clients their writes and their sessions comes before a follower that is out while writes go on.
+  const costly = candidates.filter((candidate) => incidentsOf(candidate).some(costSessions));
+  const ordered = candidates
+    .flatMap((other) =>
+      other.entry.harm === 'down' && incidentsOf(other).every(sparesWrites) ? [...costly, other] : other,
+    )
+    .flatMap((other) => [...leading.filter((first) => precedes(first, other)), other]);
   return [...new Set(ordered)];
 }
+
+/** With the default `tickTime`, no session times out sooner. */
+const MIN_SESSION_TIMEOUT_MS = 4_000;
+
+const costSessions = (incident: Incident): boolean =>
+  incident.sessionsExpired > 0 &&
+  writeStopMs(incident) >= MIN_SESSION_TIMEOUT_MS &&
+  !isOrderlyRestart(incident);
+
+const sparesWrites = (incident: Incident): boolean =>
+  incident.kind === 'follower-lost' && !incident.quorumUnknown && writeStopMs(incident) === 0;
 
 const isLasting = ({ harm }: SummaryEntry): boolean => harm === 'data' || harm === 'down';
 
