@@ -47,7 +47,7 @@ const rowsOf = (finding: Incident | Problem): string[] =>
 describe('the story of a finding', () => {
   it('goes from the cause to the end', async () => {
     assert.deepEqual(rowsOf({ ...(await sampleIncident(0)), unusual: [] }), [
-      'cause: server 4 paused for 15.7 s (Full GC)',
+      'cause: server 4 paused for 15.7 s (Full GC), logged at its end',
       'effect: server 5 (leader) timed out waiting for server 4',
       'end: server 4 rejoined',
     ]);

@@ -24,7 +24,7 @@ import { exitFailureDuring, lastFailure } from '../facts/state/outages/failedSta
 import { nextServing, periodBegunBy, periodsBegunIn } from '../facts/state/roles/periods.ts';
 import { wroteText } from '../facts/storage/writes.ts';
 import { shift } from '../log/instant.ts';
-import { CLOCK_TOLERANCE_MS } from '../log/tolerances.ts';
+import { CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../log/tolerances.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { IncidentLine } from '../protocol/incidents.ts';
 import { isSameLine } from '../protocol/lineLocation.ts';
@@ -147,7 +147,13 @@ function sortByEventStart(
   return lines
     .map((line) => {
       const start = starts.find(({ position }) => isSameLine(line, position));
-      return start ? { ...line, instant: start.began } : line;
+      if (!start) return line;
+      const isMoved = line.instant - start.began > SAME_EVENT_MS;
+      return {
+        ...line,
+        instant: start.began,
+        title: isMoved ? t('{0}, logged at its end', line.title) : line.title,
+      };
     })
     .sort((a, b) => Number(a.undated ?? false) - Number(b.undated ?? false) || a.instant - b.instant);
 }
