@@ -31,15 +31,18 @@ export async function splitOffLateReturns(group: OutageGroup, cluster: Cluster):
   );
   const others = group.outages.filter((outage) => !late.includes(outage));
   const returns = others.flatMap(({ isOwnFault, isOpen, to }) => (isOwnFault || isOpen ? [] : to));
-  if (late.length === 0 || returns.length === 0) return [group];
+  if (late.length === 0) return [group];
+  const rest = { ...group, outages: others, to: instant(Math.max(...others.map(({ to }) => to))) };
+  // Without an election, each fault dates from its own start.
+  if (group.outages.every(({ isOwnFault }) => isOwnFault))
+    return [rest, ...late.map((outage) => ({ from: outage.from, to: outage.to, outages: [outage] }))];
+  if (returns.length === 0) return [group];
   const electedAt = Math.min(...returns);
   const ends = others.flatMap(({ to, isOpen, server }) =>
     isOpen || to - electedAt > server.timeoutMs ? [] : to,
   );
   const rejoinedAt = Math.max(...ends);
-  const groups: OutageGroup[] = [
-    { ...group, outages: others, to: instant(Math.max(...others.map(({ to }) => to))) },
-  ];
+  const groups: OutageGroup[] = [rest];
   for (const outage of late)
     groups.push({
       from: instant(Math.max(outage.from, rejoinedAt)),
@@ -68,14 +71,16 @@ function staysOutUnexplained(outage: DiagnosedOutage, cluster: Cluster): boolean
   return isUnexplained === true && !wasRestarted && staysOut(outage, cluster);
 }
 
-/** Whether a server hardly ran when the others elected a leader, for a fault that has nothing to do with theirs. */
+/** Whether a server hardly ran or was cut off when the others were back, for a fault that has nothing to do with theirs. */
 function hasLaterFault(outage: DiagnosedOutage, { outages }: OutageGroup, cluster: Cluster): boolean {
   const first = firstAtFault(outages);
   const atFault = outages.flatMap(({ server, isOwnFault }) => (isOwnFault ? server : []));
+  const isOfOtherKind = [isStandstill, isNetworkFault].some(
+    (isKind) => isKind(outage.cause) && !isKind(first.cause),
+  );
   return (
     outage.server !== first.server &&
-    isStandstill(outage.cause) &&
-    !isStandstill(first.cause) &&
+    isOfOtherKind &&
     outage.to - first.to > outage.server.timeoutMs &&
     isQuorumWithout(atFault, outage.from, cluster) &&
     staysOut(outage, cluster)
