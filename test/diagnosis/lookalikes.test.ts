@@ -337,7 +337,7 @@ describe('a long GC in a small heap', () => {
       'jvm-pause/gc',
       withYoungGc('[2026-03-02T10:01:15.000+0000][info][gc,cpu] GC(7) User=0.02s Sys=0.00s Real=15.00s'),
       {
-        certainty: 'proven',
+        certainty: 'possible',
         words: /got almost no CPU time/,
         evidence: /Young/,
         fix: /another collector would not help/,

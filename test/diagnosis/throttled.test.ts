@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { randomInt, seeded } from '../log/random.ts';
+import { FIRST_SESSION, hbaseLog, serversWithSessions } from '../support/clientLogs.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
@@ -10,7 +11,7 @@ import {
   follows,
   leads,
 } from '../support/diagnosis.ts';
-import { accepts, dropsFollower, looks, losesLeader } from '../support/faults.ts';
+import { accepts, dropsFollower, followerPauses, looks, losesLeader } from '../support/faults.ts';
 
 /** Formats a number of ms after 10:01:00. */
 const at = (ms: number): string => new Date(Date.UTC(2026, 2, 2, 10, 1) + ms).toISOString().slice(11, 23);
@@ -138,6 +139,31 @@ describe('a server with too little CPU', () => {
     }
   });
 
+  it('is named if it stalls again just after a freeze, and a command set its quota', async () => {
+    const frozenThen = (gapMs: number): Files => dropout([1, 1, 1, 1, 1, gapMs], probe(-10_000));
+    const random = seeded(1591);
+    for (let trial = 0; trial < 3; trial++) {
+      const { incidents } = await diagnose(withCommands(frozenThen(randomInt(random, 3_000, 9_000)), QUOTA));
+      assert.equal(incidents[0]?.cause.id, 'cpu-starved/throttled');
+      assert.match(incidents[0].words, /resumed for only a moment/);
+    }
+    await checkNoDiagnosis('cpu-starved/throttled', frozenThen(5_000));
+    await checkNoDiagnosis('cpu-starved/throttled', withCommands(frozenThen(1_000), QUOTA));
+  });
+
+  it('is suspected by a client that it did not answer, if a command set its quota', async () => {
+    const client = hbaseLog(
+      `10:01:00.000 Session establishment complete on server zk-1/10.0.0.1:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`,
+      `10:02:00.000 Client session timed out, have not heard from server in 4001ms for session id ${FIRST_SESSION}`,
+      '10:02:00.500 Opening socket connection to server zk-2/10.0.0.2:2181.',
+      `10:02:00.510 Session establishment complete on server zk-2/10.0.0.2:2181, session id = ${FIRST_SESSION}, negotiated timeout = 6000`,
+    );
+    const files = { ...serversWithSessions(), 'app/client.log': client };
+    const [problem] = (await diagnose(withCommands(files, QUOTA))).problems;
+    assert.match(problem?.words ?? '', /It may have had too little CPU time/);
+    assert.doesNotMatch((await diagnose(files)).problems[0]?.words ?? '', /CPU time/);
+  });
+
   it('is not suspected for the regular lines of one thread', async () => {
     const times = Array.from({ length: 10 }, (_, index) => 5_000 + 2_000 * index);
     const { incidents } = await diagnose(dropout([], ...times.map(probe)));
@@ -167,4 +193,22 @@ describe('a slow fsync', () => {
 
   it('is only possible if other work was as slow', async () =>
     assert.equal(await causeOf(withFsync(1_900, 12_000, SLOW)), 'disk/slow-fsync possible'));
+});
+
+describe('a GC that got almost no CPU time', () => {
+  const causeOf = async (kind: string, userS: number): Promise<string> => {
+    const prefix = '[2026-03-02T10:02:00.000+0000][120.000s][info]';
+    const gcLog = `${prefix}[gc] GC(3) Pause ${kind} (Allocation Failure) 900M->100M(1000M) 20000.000ms
+${prefix}[gc,cpu] GC(3) User=${userS.toFixed(2)}s Sys=0.00s Real=20.00s
+`;
+    const [incident] = (await diagnose({ ...followerPauses, 'zk-1/gc.log': gcLog })).incidents;
+    assert.match(incident?.words ?? '', /^Server 1 paused for 20 s/);
+    return `${incident?.cause.id} ${incident?.cause.certainty}`;
+  };
+
+  it('is only a possible cause, unless it was a full GC', async () => {
+    assert.equal(await causeOf('Young', 0.02), 'jvm-pause/gc possible');
+    assert.equal(await causeOf('Young', 19), 'jvm-pause/gc proven');
+    assert.equal(await causeOf('Full', 0.02), 'jvm-pause/gc proven');
+  });
 });

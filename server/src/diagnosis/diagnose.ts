@@ -19,7 +19,7 @@ import type { Certainty } from '../protocol/incidents.ts';
 import { askRule } from './askRule.ts';
 import type { SearchScope } from './bugs/bug.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
-import { heldAgainstEffect, withCpuSuspect } from './explainsEffect.ts';
+import { heldAgainstEffect, withCpuSuspect, withQuotaSuspect } from './explainsEffect.ts';
 import { hedged, withAssumption } from './hedge.ts';
 import { withoutLateFailure } from './lateStarts.ts';
 import { withRepair } from './repairs.ts';
@@ -257,7 +257,8 @@ export async function diagnoseDisruption(
       ? { ...finding, certainty: 'possible' }
       : finding;
   };
-  return (await askRules(cluster, ask, bugScope))[0] as Diagnosed<SessionFinding>;
+  const [best] = await askRules(cluster, ask, bugScope);
+  return withQuotaSuspect(best as Diagnosed<SessionFinding>, disruption, cluster);
 }
 
 /** Finds the problems that caused no outage, in time order. */

@@ -1,15 +1,23 @@
 // Holds the cause of an outage against its effect. No rule does that by itself.
 import { t } from '#translate';
 import { checkThrottling } from '../advice/inspect.ts';
-import { sentences } from '../advice/step.ts';
-import { type Cluster, shortestTimeoutOf } from '../facts/cluster.ts';
-import { isStarved, type Starvation, starvationOf } from '../facts/pauses/starvation.ts';
+import { type Advice, sentences } from '../advice/step.ts';
+import { type Cluster, type Server, shortestTimeoutOf } from '../facts/cluster.ts';
+import { isIdleGc } from '../facts/pauses/gcProfile.ts';
+import {
+  type CpuSign,
+  isStarved,
+  quotaSign,
+  type Starvation,
+  starvationOf,
+} from '../facts/pauses/starvation.ts';
+import type { Disruption } from '../facts/sessions/disruption.ts';
 import type { DatedOutage } from '../facts/state/history/buildHistory.ts';
 import { STATE_TOLERANCE_MS } from '../facts/state/history/coverage.ts';
 import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { lengthOf } from '../log/instant.ts';
-import type { Diagnosed, OutageFinding } from './rule.ts';
-import { isLossOfContact, isSlowFsync } from './traits.ts';
+import type { Diagnosed, OutageFinding, SessionFinding } from './rule.ts';
+import { isLossOfContact, isSlowFsync, isStandstill } from './traits.ts';
 
 /** A pause explains a timeout from this share of it, because the last ping came earlier. */
 const MIN_TIMEOUT_SHARE = 0.5;
@@ -28,7 +36,8 @@ export async function heldAgainstEffect<Finding extends OutageFinding>(
     finding.pause?.isLowerBound === true ||
     finding.pause?.isUnfinished === true;
   const starvation = await starvationOf(outage, cluster);
-  const isSymptom = isStarved(starvation) || (!finding.pause && starvation.repeated.length > 0);
+  const isSymptom =
+    isStarved(starvation) || (finding.pause ? await isIdleGc(finding.pause) : starvation.repeated.length > 0);
   return cameFirst && isLargeEnough && !isSymptom ? finding : { ...finding, certainty: 'possible' };
 }
 
@@ -40,15 +49,34 @@ export async function withCpuSuspect(
 ): Promise<Diagnosed<OutageFinding>> {
   const isOpenToDoubt = cause.certainty !== 'proven' || cause.isSymptom || cause.isMechanism;
   if (!isOpenToDoubt || !(isLossOfContact(cause) || isSlowFsync(cause))) return cause;
-  const sign = onlySignOf(await starvationOf(outage, cluster));
+  return withSign(cause, onlySignOf(await starvationOf(outage, cluster)), outage.server);
+}
+
+/** Does the same for a client whose server did not answer, if a command had set that server's CPU quota. */
+export async function withQuotaSuspect(
+  cause: Diagnosed<SessionFinding>,
+  { from }: Disruption,
+  cluster: Cluster,
+): Promise<Diagnosed<SessionFinding>> {
+  const [server, other] = cause.servers;
+  if (!server || other || cause.certainty === 'proven' || cause.behind || !isStandstill(cause)) return cause;
+  return withSign(cause, await quotaSign(server, from, cluster), server);
+}
+
+function withSign<Finding extends OutageFinding | SessionFinding>(
+  cause: Finding,
+  sign: CpuSign | undefined,
+  server: Server,
+): Finding {
   if (!sign) return cause;
+  const fix: Advice = (deployment, servers) => [checkThrottling(server), cause.fix(deployment, servers)];
   return {
     ...cause,
     detail: sentences(cause.detail, t('It may have had too little CPU time.'), sign.text),
     evidence: [...cause.evidence, sign.evidence],
-    fix: (deployment, servers) => [checkThrottling(outage.server), cause.fix(deployment, servers)],
+    fix,
   };
 }
 
-const onlySignOf = (starvation: Starvation): Starvation['quota'] =>
+const onlySignOf = (starvation: Starvation): CpuSign | undefined =>
   isStarved(starvation) ? undefined : (starvation.repeated[0] ?? starvation.quota);

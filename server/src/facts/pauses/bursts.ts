@@ -35,6 +35,22 @@ export function findScheduledBursts(records: readonly ExcerptRecord[]): ExcerptR
   return longest.map(([first]) => first);
 }
 
+/** A role that shuts down waits for a thread or a socket for less than this, in ms. */
+const MIN_SECOND_STALL_MS = 2_500;
+
+/**
+ * Finds the record that ends a second stall of a process, which had resumed for only a moment. The records begin where
+ * it resumed. Once it has begun an election, it may just be waiting.
+ */
+export function findSecondStall(records: readonly ExcerptRecord[]): ExcerptRecord | undefined {
+  const inOrder = records.toSorted((a, b) => a.at - b.at);
+  const resumedAt = inOrder[0]?.at ?? NaN;
+  const burst = inOrder.filter(({ at }) => at - resumedAt <= MAX_BURST_MS);
+  const next = inOrder[burst.length];
+  const isElecting = burst.some(({ message }) => message === 'LOOKING');
+  return next && !isElecting && next.at - resumedAt >= MIN_SECOND_STALL_MS ? next : undefined;
+}
+
 /** Splits the records into series of short bursts. Longer activity ends a series. */
 function shortBurstsIn(records: readonly ExcerptRecord[]): Burst[][] {
   const series: Burst[][] = [[]];

@@ -30,6 +30,15 @@ const STARVED_SHARE = 0.2;
 export const gotAlmostNoCpu = ({ cpu }: GcProfile): boolean =>
   cpu !== undefined && cpu.user + cpu.system < STARVED_SHARE * cpu.real;
 
+/**
+ * Whether something else held up a GC that hardly had work to do. A full GC is left out: it touches the whole heap,
+ * so it is what makes a swapped JVM stall.
+ */
+export async function isIdleGc(pause: ServerPause): Promise<boolean> {
+  const profile = await gcProfileOf(pause, pause.server.gcLogs);
+  return profile !== undefined && !profile.isFull && gotAlmostNoCpu(profile);
+}
+
 /** Whether the JVM's name for a pause says that a program or a tool asked for it. */
 export const isRequestedGc = (title: string): boolean =>
   /System\.gc|Heap (?:Dump|Inspection)|Diagnostic Command/.test(title);

@@ -3,18 +3,25 @@
 import { t } from '#translate';
 import { cachedAsync } from '../../log/cached.ts';
 import { type Instant, instant, type Interval, lengthOf, shift } from '../../log/instant.ts';
-import { CLOCK_TOLERANCE_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
+import { CLOCK_TOLERANCE_MS, RESUME_MS, SAME_EVENT_MS } from '../../log/tolerances.ts';
 import { formatDuration } from '../../protocol/spans.ts';
 import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
 import type { Action } from '../actions/action.ts';
 import { type Cluster, type Server, troublesBetween } from '../cluster.ts';
-import { asEvidence, asTimeMark, type Evidence, lineLocationOf, lineOfRole } from '../evidence.ts';
+import {
+  asEvidence,
+  asTimeMark,
+  type Evidence,
+  lastLineUpTo,
+  lineLocationOf,
+  lineOfRole,
+} from '../evidence.ts';
 import { excerptFrom, type ExcerptRecord } from '../excerpts/excerptRecords.ts';
 import { stepsWithoutWait } from '../excerpts/slowSteps.ts';
 import { directionEvidence, trafficOf } from '../links/traffic/traffic.ts';
 import { serverName } from '../names.ts';
 import { isInOwnLog, outagesOf, type ServerOutage } from '../state/outages/outages.ts';
-import { findScheduledBursts } from './bursts.ts';
+import { findScheduledBursts, findSecondStall } from './bursts.ts';
 import { findCausingPause } from './causingPause.ts';
 import { gcProfileOf, gotAlmostNoCpu } from './gcProfile.ts';
 import { gcPausesOf } from './serverPauses.ts';
@@ -54,29 +61,37 @@ export const starvationOf = cachedAsync(
       return { repeated: [], single: undefined, quota: undefined };
     // A starved server may rejoin for a moment, and be dropped again.
     const span = { from, to: instant(Math.min(to + 2 * server.timeoutMs, from + MAX_READ_MS)) };
-    const records =
-      isInOwnLog(outage) && to - from >= MIN_OUTAGE_MS ? await recordsOfProcess(outage, span, cluster) : [];
+    const pause = await findCausingPause(outage, cluster);
+    const resumedAt = pause?.cause === 'gc' ? undefined : pause?.to;
+    const isLongEnough = to - Math.min(from, resumedAt ?? from) >= MIN_OUTAGE_MS;
+    const isLogged = isInOwnLog(outage) || (outage.stall !== undefined && resumedAt !== undefined);
+    const records = isLogged && isLongEnough ? await recordsOfProcess(outage, resumedAt, span, cluster) : [];
     const steps = slowStepSigns(records, server);
     const gcs = await slowGcSigns(server, { from: shift(from, -2 * server.timeoutMs), to: span.to });
-    const lists = [steps, gcs];
-    const repeated = [burstSign(records, outage), ...lists.map((signs) => signs.length > 1 && signs[0])];
+    const bursts = burstSign(records, outage);
+    // A second stall and slow steps show the same thing.
+    const secondStall = bursts || steps.length > 1 ? undefined : secondStallSign(records, resumedAt, outage);
+    const lists = secondStall ? [gcs] : [steps, gcs];
+    const repeated = [bursts ?? secondStall, ...lists.map((signs) => signs.length > 1 && signs[0])];
     const single = lists.find((signs) => signs.length === 1)?.[0] ?? (await unreadSign(outage, cluster));
     const found = { repeated: repeated.filter((sign) => !!sign), single, quota: undefined };
-    const pause = await findCausingPause(outage, cluster);
     if (!pause && signsOf(found).length === 0) return found;
     const stalledBy = pause ? shift(pause.from, CLOCK_TOLERANCE_MS) : shift(from, -server.timeoutMs / 2);
     return { ...found, quota: await quotaSign(server, stalledBy, cluster) };
   },
 );
 
-/** Reads the records from the loss of a role, until the span or the process ends. */
+/** Reads the records from the end of a freeze or the loss of a role, until the span or the process ends. */
 async function recordsOfProcess(
-  { server, nextRole }: ServerOutage,
-  { to }: Interval,
+  { server, nextRole, stall }: ServerOutage,
+  resumedAt: Instant | undefined,
+  { from, to }: Interval,
   cluster: Cluster,
 ): Promise<ExcerptRecord[]> {
   const isPast = ({ at, kind }: ExcerptRecord): boolean => at > to || kind === 'process-started';
-  const records = await excerptFrom(server, await lineOfRole(nextRole, cluster), isPast);
+  const resumesFirst = resumedAt !== undefined && (stall !== undefined || resumedAt < from);
+  const first = resumesFirst ? await lastLineUpTo(resumedAt, server) : await lineOfRole(nextRole, cluster);
+  const records = await excerptFrom(server, first, isPast);
   return records.filter((record) => !isPast(record));
 }
 
@@ -88,6 +103,24 @@ function burstSign(records: readonly ExcerptRecord[], { server, to }: ServerOuta
   return {
     text: t('It logged only in short bursts at fixed times, as a throttled process does.'),
     evidence: asTimeMark(second, t('one of {0} bursts in the log of {1}', bursts.length, serverName(server))),
+  };
+}
+
+function secondStallSign(
+  records: readonly ExcerptRecord[],
+  resumedAt: Instant | undefined,
+  { server, to }: ServerOutage,
+): CpuSign | undefined {
+  if (resumedAt === undefined) return undefined;
+  const sinceResumed = records.filter(({ at }) => at >= resumedAt);
+  const [first] = sinceResumed;
+  const end = first && first.at - resumedAt <= RESUME_MS ? findSecondStall(sinceResumed) : undefined;
+  // A server that kept its role may just be quiet.
+  if (!first || !end || end.at > to || endsWithFsync(end.at, server)) return undefined;
+  const length = formatDuration(end.at - first.at);
+  return {
+    text: t('It resumed for only a moment, and stalled for another {0}.', length),
+    evidence: asTimeMark(end, t('{0} resumed after another {1}', serverName(server), length)),
   };
 }
 
@@ -132,7 +165,11 @@ const QUOTA = /\bCPUQuota=(?<percent>[\d.]*)%?|\s--cpus[= ](?<cores>[\d.]+)/;
 const NAMES_ZOOKEEPER = /zookeeper|\b(?:zk|zoo)/i;
 
 /** Finds the last command that set the CPU quota of ZooKeeper's unit or container, if that is below one core. */
-async function quotaSign(server: Server, setBy: Instant, cluster: Cluster): Promise<CpuSign | undefined> {
+export async function quotaSign(
+  server: Server,
+  setBy: Instant,
+  cluster: Cluster,
+): Promise<CpuSign | undefined> {
   const command = (await quotaCommandsOf(server, cluster)).findLast(({ at }) => at <= setBy);
   const setting = QUOTA.exec(command?.what ?? '');
   const { percent, cores } = setting?.groups ?? {};
@@ -151,7 +188,7 @@ async function quotaSign(server: Server, setBy: Instant, cluster: Cluster): Prom
 }
 
 const quotaCommandsOf = cachedAsync(async (server: Server, cluster: Cluster): Promise<Action[]> => {
-  const starts = outagesOf(server).map(({ from }) => from);
+  const starts = [...outagesOf(server).map(({ from }) => from), cluster.span?.to ?? 0];
   const actions = (await cluster.actionsOnHostOf?.(server, starts)) ?? [];
   return actions.filter(({ what }) => QUOTA.test(what) && NAMES_ZOOKEEPER.test(what));
 });

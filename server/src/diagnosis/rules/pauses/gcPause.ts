@@ -3,6 +3,7 @@ import type { Cluster, Server, ServerPause } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
+import { isIdleGc } from '../../../facts/pauses/gcProfile.ts';
 import { findOngoingGc } from '../../../facts/pauses/ongoingGc.ts';
 import { gcPausesOf } from '../../../facts/pauses/serverPauses.ts';
 import { instant } from '../../../log/instant.ts';
@@ -23,7 +24,7 @@ export const gcPause: Rule = {
   doc: {
     title: 'A long GC pause',
     evidence:
-      "The server's GC log or its pause monitor shows a GC pause that lasted until the server dropped out. With ZGC, that includes an allocation stall of a thread that answers pings or commits.",
+      "The server's GC log or its pause monitor shows a GC pause that lasted until the server dropped out. With ZGC, that includes an allocation stall of a thread that answers pings or commits. A young GC that got almost no CPU time was held up by something else, so it is only a possible cause.",
     fix: 'It depends on the GC log. If the heap stays full after a full GC, raise `-Xmx`. If real time far exceeds CPU time, or the heap is too small for so long a GC, the JVM got no CPU: check the host for throttling and swapping. Otherwise the collector is too slow: change to G1 or ZGC. A new option needs a [restart](#restart).',
   },
   async whyDown(outage, cluster) {
@@ -75,6 +76,11 @@ export async function describeGcPause(
   const detail = await cpuStarvationSentence(pause);
   return {
     certainty: 'proven',
+    ...((await isIdleGc(pause)) && {
+      guess: {
+        suspects: t('too little CPU, swapping, a freeze of its host, or a slow disk under the GC log'),
+      },
+    }),
     servers: [server],
     label: /^[\w-]+ GC$/.test(name) ? name : t('JVM pause'),
     verbPhrase,

@@ -12,7 +12,7 @@ export const throttled: Rule = {
   doc: {
     title: 'A server drops out because it gets too little CPU',
     evidence:
-      "Two of these: its threads log only in short bursts at fixed times; several steps of a role change take a second or more; several GCs get almost no CPU time; a command set the `CPUQuota` or `--cpus` of ZooKeeper's unit or container below one core. A single slow step or GC, or packets that its host acknowledged and the server did not answer, together count as one more.",
+      "Two of these: its threads log only in short bursts at fixed times, or it stalls again just after a freeze; several steps of a role change take a second or more; several GCs get almost no CPU time; a command set the `CPUQuota` or `--cpus` of ZooKeeper's unit or container below one core. A single slow step or GC, or packets that its host acknowledged and the server did not answer, together count as one more.",
     lookalike:
       'A single freeze, which delays only one step. Swapping also slows steps and GCs, and shows in `vmstat`. With only one sign, too little CPU is named as a possible cause.',
     fix: 'Check `nr_throttled` in `cpu.stat`, and raise or remove the CPU limit. If it has none, check steal time, swapping and other load on its cores.',
