@@ -19,8 +19,9 @@ const { values } = parseArgs({
 const entryPoints = {
   extension: 'client/src/extension.ts',
   server: 'server/src/main.ts',
+  languageServer: 'server/src/languageServer.ts',
   // The extension does not need the terminal command.
-  ...(values.extension ? {} : { cli: 'server/src/cli.ts' }),
+  ...(values.extension ? {} : { cli: 'server/src/cli.ts', command: 'server/src/command.ts' }),
   collector: 'server/src/collector.ts',
   indexer: 'server/src/passes/worker.ts',
 };

@@ -11,6 +11,7 @@ import { collection } from './collections.mjs';
 import { correlate } from './correlate.mjs';
 import { exactness } from './exactness.mjs';
 import { tableOf } from './figures.mjs';
+import { firstAnswers } from './firstAnswers.mjs';
 import { firstDrawings } from './firstDrawings.mjs';
 import { parseSize } from './folders.mjs';
 import { growing } from './growingLogs.mjs';
@@ -33,6 +34,7 @@ const PARTS = {
   incidents: firstIncidents,
   collection,
   ...requestParts,
+  'first-answers': firstAnswers,
   'first-rows': firstRows,
   growing,
   unusual,
@@ -49,7 +51,7 @@ const HELP = `npm run bench [-- OPTIONS]
   --rounds 3        how often each part is measured; medians are printed
   --only NAME,NAME  measure only these parts: ${Object.keys(PARTS).join(', ')}
   --dir FOLDER      where the logs are written, once; default: the temporary folder
-  --folder FOLDER   real logs for "small", "incidents", "first-drawings", "first-rows" and "requests-folder"; default: samples/generated
+  --folder FOLDER   real logs for "small", "incidents", "first-answers", "first-drawings", "first-rows" and "requests-folder"; default: samples/generated
   --against FOLDER  bundles of another build, to compare times with
   --dist FOLDER     bundles to measure; default: build them first
 

@@ -1,11 +1,11 @@
-import { enableCompileCache } from 'node:module';
+import { runWithCodeCache } from './codeCache.ts';
+import { useShortRunFlags } from './v8Flags.ts';
 
-/** The option that names the folder for Node's compile cache. Without it, nothing is written. */
+/** The option that names the folder for compiled code. Without it, nothing is written. */
 const CODE_CACHE_OPTION = '--code-cache=';
 
-const codeCache = process.argv
+const folder = process.argv
   .find((argument) => argument.startsWith(CODE_CACHE_OPTION))
   ?.slice(CODE_CACHE_OPTION.length);
-if (codeCache) enableCompileCache(codeCache);
-// Imported only now, so that it is compiled with the cache.
-void import('./languageServer.ts');
+useShortRunFlags();
+runWithCodeCache('languageServer.js', { folder: folder || undefined, task: 'lsp', maySave: true });

@@ -14,9 +14,7 @@ import { initialize } from '../support/lspClient.ts';
 
 /** Runs the server from `initialize` to `exit`. */
 async function serveOnce(codeCache: string): Promise<void> {
-  const server = spawn(process.execPath, [bundle('server.js'), '--stdio', `--code-cache=${codeCache}`], {
-    env: { ...process.env, NODE_COMPILE_CACHE: undefined },
-  });
+  const server = spawn(process.execPath, [bundle('server.js'), '--stdio', `--code-cache=${codeCache}`]);
   const connection = createProtocolConnection(
     new StreamMessageReader(server.stdout),
     new StreamMessageWriter(server.stdin),
@@ -29,7 +27,7 @@ async function serveOnce(codeCache: string): Promise<void> {
   client.dispose();
 }
 
-it("the bundled server stores Node's compile cache in the given folder", async () => {
+it('the bundled server stores its bytecode in the given folder', async () => {
   const folder = new LogFolder();
   await serveOnce(folder.path);
   assert.notDeepEqual(readdirSync(folder.path), []);

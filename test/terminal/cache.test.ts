@@ -12,7 +12,7 @@ import {
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import type { IncidentsAnswer } from '../../server/src/protocol/incidents.ts';
-import { cacheFolder } from '../../server/src/terminal/cache.ts';
+import { cacheFolder } from '../../server/src/terminal/cacheFolder.ts';
 import { bundle } from '../support/bundles.ts';
 import { follows, runs, serverLog, starts } from '../support/diagnosis.ts';
 import { LogFolder } from '../support/logFolder.ts';

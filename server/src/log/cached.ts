@@ -10,8 +10,11 @@ export function cached<Subject extends object, Rest extends unknown[], Result>(
 ): (subject: Subject, ...rest: Rest) => Result {
   const results = new WeakMap<Subject, Result>();
   return (subject, ...rest) => {
-    if (!results.has(subject)) results.set(subject, compute(subject, ...rest));
-    return results.get(subject) as Result;
+    const existing = results.get(subject);
+    if (existing !== undefined || results.has(subject)) return existing as Result;
+    const result = compute(subject, ...rest);
+    results.set(subject, result);
+    return result;
   };
 }
 

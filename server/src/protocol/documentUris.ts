@@ -132,3 +132,12 @@ const encodeSegment = (name: string): string =>
     /[!'()*]/g,
     (character) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`,
   );
+
+const TEXT_PREFIX = 'log-lens-text:/';
+
+/** Returns the URI for a text that is in no file or editor. Answers refer to it by `name`. */
+export const uriOfText = (name: string): string => TEXT_PREFIX + name;
+
+/** Returns the name in a URI from {@link uriOfText}, ignoring any fragment. Undefined for other URIs. */
+export const nameOfText = (uri: string): string | undefined =>
+  uri.startsWith(TEXT_PREFIX) ? uri.slice(TEXT_PREFIX.length).split('#')[0] : undefined;

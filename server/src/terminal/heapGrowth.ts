@@ -10,5 +10,7 @@ export function limitHeapGrowth(): void {
     if (process.memoryUsage.rss() < SMALL_PROCESS_BYTES) return;
     clearInterval(timer);
     setFlagsFromString('--heap-growing-percent=70');
+    // Bytecode is saved at the exit, and fits only the flags of the next start.
+    process.prependListener('exit', () => setFlagsFromString('--heap-growing-percent=0'));
   }, CHECK_INTERVAL_MS).unref();
 }

@@ -6,5 +6,5 @@ export { merge } from './merge.ts';
 export { nodes } from './nodes.ts';
 export { records } from './records.ts';
 export { report } from './report.ts';
-export { session } from './session.ts';
+export { sessionInLogs } from './sessionInLogs.ts';
 export { sessions } from './sessions.ts';

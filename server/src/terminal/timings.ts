@@ -9,31 +9,57 @@ interface StepTiming extends Work {
 /** Steps that take less time and read nothing are not listed. */
 const MIN_LISTED_MS = 1;
 
-/** Adds up time and work by step. Both count for the innermost step only. */
+/** One call of a step that has not ended. */
+interface Call {
+  readonly step: StepTiming;
+  /** How many steps that it started are still running. */
+  inner: number;
+}
+
+/**
+ * Adds up time and work by step. Both count for the innermost step only. Steps that run at the same time share that
+ * time equally, so that the rows never add up to more than the total.
+ */
 export class StepTimer implements Timer {
   readonly #steps = new Map<string, StepTiming>();
-  readonly #current = new AsyncLocalStorage<StepTiming>();
+  readonly #current = new AsyncLocalStorage<Call>();
+  readonly #running = new Set<Call>();
   readonly #outsideSteps: StepTiming = { calls: 0, ms: 0, ...noWork() };
+  #countedUntil = performance.now();
 
   time<Result>(name: string, work: () => Result): Result {
     const step = this.#steps.get(name) ?? { calls: 0, ms: 0, ...noWork() };
     this.#steps.set(name, step);
     step.calls++;
     const outer = this.#current.getStore();
-    const start = performance.now();
+    const call = { step, inner: 0 };
+    this.#shareTime();
+    this.#running.add(call);
+    if (outer) outer.inner++;
     const end = (): void => {
-      const ms = performance.now() - start;
-      step.ms += ms;
-      if (outer) outer.ms -= ms;
+      this.#shareTime();
+      this.#running.delete(call);
+      if (outer) outer.inner--;
     };
-    const result = this.#current.run(step, work);
-    if (result instanceof Promise) result.then(end, end);
-    else end();
-    return result;
+    let result: Result | undefined;
+    try {
+      return (result = this.#current.run(call, work));
+    } finally {
+      if (result instanceof Promise) result.then(end, end);
+      else end();
+    }
+  }
+
+  /** Divides the time since a step last began or ended among the innermost steps. */
+  #shareTime(): void {
+    const now = performance.now();
+    const innermost = [...this.#running].filter(({ inner }) => inner === 0);
+    for (const { step } of innermost) step.ms += (now - this.#countedUntil) / innermost.length;
+    this.#countedUntil = now;
   }
 
   count(kind: keyof Work, amount: number): void {
-    (this.#current.getStore() ?? this.#outsideSteps)[kind] += amount;
+    (this.#current.getStore()?.step ?? this.#outsideSteps)[kind] += amount;
   }
 
   /** The work of each step so far, and under `other` the work outside all steps. */
@@ -48,7 +74,7 @@ export class StepTimer implements Timer {
     const bytes = steps.reduce((sum, [, step]) => sum + step.bytes, this.#outsideSteps.bytes);
     return [
       `${'ms'.padStart(8)}${'bytes read'.padStart(15)}${'calls'.padStart(8)}  step\n`,
-      ...shown.map(([name, step]) => row(Math.max(0, step.ms), step.bytes, step.calls, name)),
+      ...shown.map(([name, step]) => row(step.ms, step.bytes, step.calls, name)),
       row(undefined, this.#outsideSteps.bytes, undefined, 'other reads, such as recognising files'),
       row(totalMs, bytes, undefined, `total, with ${Math.round(cpuMs)} ms of CPU time`),
     ].join('');

@@ -35,7 +35,7 @@ export async function sessionAnswer(context: ToolContext, input: ToolInput): Pro
   const { shown } = await prepareForDisplay(explained, snapshot, false);
   const { disruptions = [], earlierDisruptions, ...answer } = shown;
   const zone = zoneOfSession(answer, lookup);
-  const [summary = '', ...rest] = sessionText(answer, zone, names.nameOf).trimEnd().split('\n\n');
+  const [summary = '', ...rest] = sessionText(answer, zone, names.nameOf, []).trimEnd().split('\n\n');
   const newest = disruptions.filter(isFault).slice(-MAX_DISRUPTIONS);
   const total = disruptions.filter(isFault).length + (earlierDisruptions?.count ?? 0);
   const faults = disruptionBlocks(newest, outputStyleFor(zone, names.nameOf), total - newest.length);

@@ -5,14 +5,13 @@ import { type ByteSource, bytesAt } from '../../reading/source/byteSource.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Content } from './content.ts';
 import { isOutOfRoom } from './unpackedStore.ts';
+import { saveSoon } from './unsavedPages.ts';
 
 const PAGE_BYTES = 32 << 10;
 /** How many bytes of one log's pages and searches are cached. */
 const MAX_BYTES = 4 << 20;
 /** A longer read is part of a pass over the whole log, which must extract it anyway. */
 const MAX_READ_BYTES = 384 << 10;
-/** How long after its last new page an entry is saved, in ms. */
-const SAVE_DELAY_MS = 2_000;
 
 /** What extracting a log showed, with the pages that were read of it. */
 interface Extract {
@@ -25,17 +24,6 @@ interface Extract {
 
 /** How many more bytes this process may add for all logs, since they stay in memory. */
 let bytesLeft = 48 << 20;
-const unsaved = new Set<CachedContent>();
-let saveTimer: NodeJS.Timeout | undefined;
-
-/** Saves the pages that were read since the last call. A command calls this before it exits. Never rejects. */
-export async function saveReadPages(): Promise<void> {
-  clearTimeout(saveTimer);
-  for (const content of unsaved) {
-    unsaved.delete(content);
-    await content.save();
-  }
-}
 
 /**
  * Reads a log in an archive through the cache, which holds the results of its passes and the pages that
@@ -76,7 +64,7 @@ export class CachedContent {
         this.cut = cut;
         if (this.#cache && !this.#extract) {
           this.#extract = { size: source.size, keptBytes: 0, pages: new Map(), searches: new Map() };
-          this.#saveSoon();
+          saveSoon(this);
         }
         return use(source);
       }, control)
@@ -160,13 +148,7 @@ export class CachedContent {
     if (!this.#extract || bytes > Math.min(bytesLeft, MAX_BYTES - this.#extract.keptBytes)) return false;
     this.#extract.keptBytes += bytes;
     bytesLeft -= bytes;
-    this.#saveSoon();
+    saveSoon(this);
     return true;
-  }
-
-  #saveSoon(): void {
-    unsaved.add(this);
-    clearTimeout(saveTimer);
-    saveTimer = setTimeout(() => void saveReadPages(), SAVE_DELAY_MS).unref();
   }
 }

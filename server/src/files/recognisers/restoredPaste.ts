@@ -10,6 +10,7 @@ import { inPlace } from '../../formats/paste/pastedLine.ts';
 import { restoredDialect } from '../../formats/paste/restoredDialect.ts';
 import { restoredLog } from '../../formats/paste/restorePaste.ts';
 import { textSource } from '../../reading/source/byteSource.ts';
+import { isOnlyAnswer } from '../../zookeeper/fourLetterWords.ts';
 import { hasLogName, isOnlyThreadDump } from '../excerpts/notesLog.ts';
 import type { LogFile } from '../logFile.ts';
 import { withParts } from '../withParts.ts';
@@ -21,7 +22,7 @@ export const restoredPaste: Recogniser = async (file) => {
   if (source.size >= HEAD_BYTES || headBytes.includes(0) || isRotatedByLogger(name)) return undefined;
   const head = headOf(name, headBytes, true);
   const document = head.lines;
-  if (isConfiguration(head) || isOnlyThreadDump(document)) return undefined;
+  if (isConfiguration(head) || isOnlyThreadDump(document) || isOnlyAnswer(document)) return undefined;
   const lines = restoredLog(document, { keepsRemarks: hasLogName(name) });
   if (!lines || asExport(file)) return undefined;
   const restored = withText(file, inPlace(lines));
