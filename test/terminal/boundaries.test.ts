@@ -85,7 +85,9 @@ describe('no network access and no stray files', () => {
       assert.equal(status, 0, stderr);
       assert.ok(stdout.length > 100);
       const written = pathsWritten(stderr);
-      assert.equal(written.length > 0, args[1] === './');
+      const entries = written.filter((path) => path !== cache.path && !/bytecode[.\d]*$/.test(path));
+      assert.equal(entries.length > 0, args[1] === './');
+      if (args.includes('--no-cache')) assert.deepEqual(written, []);
       for (const path of written) assert.ok(`${path}${sep}`.startsWith(`${cache.path}${sep}`), path);
     }
     assert.deepEqual(stateOf(logs), before);

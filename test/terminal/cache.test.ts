@@ -58,7 +58,9 @@ class CachedLogCase {
   }
 
   get entries(): string[] {
-    return readdirSync(this.cache).map((name) => join(this.cache, name));
+    return readdirSync(this.cache)
+      .filter((name) => name !== 'bytecode')
+      .map((name) => join(this.cache, name));
   }
 }
 

@@ -13,7 +13,10 @@ describe('the cached answer of log-lens incidents', () => {
   const [logs, cache] = [new LogFolder(restartedAt('10:02')), new LogFolder()];
   const ask = (args: readonly string[] = [], env = {}): Promise<CommandResult> =>
     runCli(['incidents', '.', ...args], { cwd: logs.path, env: { LOG_LENS_CACHE: cache.path, ...env } });
-  const entries = (): number[] => readdirSync(cache.path).map((name) => statSync(cache.at(name)).ino);
+  const entries = (): number[] =>
+    readdirSync(cache.path)
+      .filter((name) => name !== 'bytecode')
+      .map((name) => statSync(cache.at(name)).ino);
   let last: CommandResult;
 
   it('is reused for --incident, with its warnings', async () => {
