@@ -1,8 +1,19 @@
 import assert from 'node:assert/strict';
-import { chownSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import {
+  appendFileSync,
+  chownSync,
+  cpSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { dirname, join } from 'node:path';
 import { describe, it } from 'node:test';
 import { randomInt, seeded } from '../log/random.ts';
+import { bundle } from '../support/bundles.ts';
 import { followerPauses } from '../support/faults.ts';
 import { LogFolder } from '../support/logFolder.ts';
 import { type CommandResult, runCli } from '../support/terminal.ts';
@@ -31,6 +42,24 @@ describe('the saved bytecode', () => {
       assert.deepEqual(await run(cache, 'nodes', '.'), first);
       assert.notDeepEqual(readFileSync(path), damaged);
     }
+  });
+
+  it('is replaced after an update, and so is the cached answer', async () => {
+    const [cache, installed] = [new LogFolder(), new LogFolder()];
+    const dist = dirname(bundle('cli.js'));
+    cpSync(dist, installed.at('dist'), { recursive: true, filter: (path) => !path.endsWith('.map') });
+    const ask = (): string[] => {
+      const env = { ...process.env, LOG_LENS_CACHE: cache.path };
+      execFileSync(process.execPath, [installed.at('dist/cli.js'), 'incidents', '.'], {
+        cwd: logs.path,
+        env,
+      });
+      return readdirSync(cache.path).map((name) => `${name} ${statSync(cache.at(name)).ino}`);
+    };
+    const before = ask();
+    appendFileSync(installed.at('dist/command.js'), '// Another build\n');
+    const added = ask().filter((entry) => !before.includes(entry));
+    assert.deepEqual(added.map((entry) => /bytecode|result/.exec(entry)?.[0]).sort(), ['bytecode', 'result']);
   });
 
   it("is not used if it is another user's", { skip: process.geteuid?.() !== 0 }, async () => {
