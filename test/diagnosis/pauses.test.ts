@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import type { Correlation } from '../../server/src/protocol/correlation.ts';
+import { gcLogUntil } from '../support/clientLogs.ts';
 import {
   checkDiagnosis,
   checkNoDiagnosis,
+  diagnose,
   ensemble,
   type Files,
   follows,
@@ -352,4 +354,30 @@ it('two fsyncs are a possible disk stall if one outlasts the timeout, but a sing
     evidence: /14000ms/,
   });
   await checkNoDiagnosis('disk/slow-fsync', ensemble({ 3: [long] }));
+});
+
+describe('a leader that pauses for longer than the timeout', () => {
+  const at = (ms: number): string => new Date(Date.UTC(2026, 2, 2, 10, 2) + ms).toISOString().slice(11, 23);
+
+  it('is not cut off, however late it steps down', async () => {
+    for (const lateMs of [500, 2_900, 3_500, 4_900, 5_500, 9_000]) {
+      const files = ensemble({
+        1: [losesLeader('10:01:59', TIMED_OUT), follows('10:02:00')],
+        2: [losesLeader('10:01:59', TIMED_OUT), leads('10:02:00', 2)],
+        3: [
+          runs('10:01:39'),
+          `10:02:00.010 ERROR LearnerHandler: Unexpected exception in LearnerHandler: \n${TIMED_OUT}`,
+          '10:02:00.011 INFO LearnerHandler: Synchronously closing socket to learner 1.',
+          `${at(lateMs)} INFO QuorumPeer: LOOKING`,
+          follows('10:02:10'),
+        ],
+      });
+      const { incidents, problems } = await diagnose({ ...files, 'zk-3/gc.log': gcLogUntil('10:02:00') });
+      assert.deepEqual(
+        [...incidents, ...problems].map(({ cause }) => cause.id),
+        ['jvm-pause/gc'],
+        `${lateMs} ms late`,
+      );
+    }
+  });
 });

@@ -19,7 +19,7 @@ import type { Certainty } from '../protocol/incidents.ts';
 import { askRule } from './askRule.ts';
 import type { SearchScope } from './bugs/bug.ts';
 import { withKnownBug } from './bugs/withKnownBug.ts';
-import { heldAgainstEffect, withCpuSuspect, withQuotaSuspect } from './explainsEffect.ts';
+import { heldAgainstEffect, withCpuSuspect, withoutIdleGc, withQuotaSuspect } from './explainsEffect.ts';
 import { hedged, withAssumption } from './hedge.ts';
 import { withoutLateFailure } from './lateStarts.ts';
 import { withRepair } from './repairs.ts';
@@ -160,7 +160,7 @@ export async function diagnoseOutage(dated: DatedOutage, history: History): Prom
   return withoutLateFailure({
     ...outage,
     ...(await faultOf(outage, cluster)),
-    cause: await withCpuSuspect(cause, outage, cluster),
+    cause: await withCpuSuspect(await withoutIdleGc(cause), outage, cluster),
     ...(joinFailure && { joinFailure }),
     ...(joinFailure?.isSymptom && isStuck(outage, history) && { isStuck: true }),
     alsoSeen: [...others, ...otherJoinFailures].filter((other) => isProvenCause(other) && !other.isMechanism),

@@ -16,6 +16,7 @@ import type { DatedOutage } from '../facts/state/history/buildHistory.ts';
 import { STATE_TOLERANCE_MS } from '../facts/state/history/coverage.ts';
 import type { ServerOutage } from '../facts/state/outages/outages.ts';
 import { lengthOf } from '../log/instant.ts';
+import { hedged } from './hedge.ts';
 import type { Diagnosed, OutageFinding, SessionFinding } from './rule.ts';
 import { isLossOfContact, isSlowFsync, isStandstill } from './traits.ts';
 
@@ -36,9 +37,20 @@ export async function heldAgainstEffect<Finding extends OutageFinding>(
     finding.pause?.isLowerBound === true ||
     finding.pause?.isUnfinished === true;
   const starvation = await starvationOf(outage, cluster);
-  const isSymptom =
-    isStarved(starvation) || (finding.pause ? await isIdleGc(finding.pause) : starvation.repeated.length > 0);
+  const isSymptom = isStarved(starvation) || (!finding.pause && starvation.repeated.length > 0);
   return cameFirst && isLargeEnough && !isSymptom ? finding : { ...finding, certainty: 'possible' };
+}
+
+/**
+ * Lowers a GC that something else held up. That comes after the best cause is chosen, because the server did stall,
+ * and so no other rule has a better claim.
+ */
+export async function withoutIdleGc(cause: Diagnosed<OutageFinding>): Promise<Diagnosed<OutageFinding>> {
+  const pause = cause.longerPause ?? cause.pause;
+  if (cause.kind !== 'jvm-pause' || cause.certainty !== 'proven' || !pause || !(await isIdleGc(pause)))
+    return cause;
+  const suspects = t('too little CPU, swapping, a freeze of its host, or a slow disk under the GC log');
+  return hedged({ ...cause, certainty: 'possible', guess: { suspects } });
 }
 
 /** Adds too little CPU to the possible causes of an unproven finding, if one sign speaks for it. */

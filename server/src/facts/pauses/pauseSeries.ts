@@ -6,7 +6,7 @@ import { isServing, periodAt, type Server, type ServerPause } from '../cluster.t
 import { serverName } from '../names.ts';
 import { keepNewest } from '../omissions.ts';
 import { withMonitorCause } from './gcEvidence.ts';
-import { loggedPausesOf } from './serverPauses.ts';
+import { loggedPausesOf, maxStepDownMs } from './serverPauses.ts';
 
 /** The maximum number of blocks parsed per GC log (2 MiB or more). Only blocks with a long pause count. */
 export const MAX_GC_BLOCKS = 64;
@@ -46,7 +46,9 @@ function keptRole({ server, from, to }: ServerPause): boolean {
   if (period?.role === 'unknown' && server.periods.length === 1) return to - from < 4 * server.pingMs;
   if (!period || !isServing(period) || (period.servingFrom ?? period.from) > from) return false;
   if (period.role === 'standalone') return to - from < 4 * server.pingMs;
-  return period === server.periods.at(-1) || period.to > to + 4 * server.pingMs;
+  const mayStepDownLate = period.role === 'leading' && to - from > server.timeoutMs;
+  const keptMs = Math.max(4 * server.pingMs, mayStepDownLate ? maxStepDownMs(server) : 0);
+  return period === server.periods.at(-1) || period.to > to + keptMs;
 }
 
 /** Fewer pauses do not count as a series. */

@@ -95,11 +95,21 @@ export async function pauseUntil(
   cluster: Cluster,
 ): Promise<ServerPause | undefined> {
   const span = { from: shift(at, -server.timeoutMs - NEAR_MS), to: at };
+  const noticeMs = server.pingMs * 2 + 1_000;
+  // A leader that was paused for a whole timeout has lost its followers, but may be slow to step down.
+  const isLateLeader = (pause: ServerPause): boolean =>
+    pause.location !== undefined &&
+    pause.to - pause.from > server.timeoutMs &&
+    pause.to >= at - maxStepDownMs(server) &&
+    periodAt(server, pause.from)?.role === 'leading';
   const last = (await serverPausesIn(cluster, span)).find(
-    (pause) => pause.server === server && pause.to >= at - server.pingMs * 2 - 1_000,
+    (pause) => pause.server === server && (pause.to >= at - noticeMs || isLateLeader(pause)),
   );
   return last?.cause === 'gc' ? withAdjacentGcs(last) : last;
 }
+
+/** A leader that has its role for longer than this after a pause has resumed in it. */
+export const maxStepDownMs = ({ timeoutMs }: Server): number => Math.max(timeoutMs / 2, NEAR_MS);
 
 /** A server gets nothing done between two GCs that are this close, in ms. */
 const MAX_GC_GAP_MS = 20;

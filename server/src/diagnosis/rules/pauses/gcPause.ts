@@ -3,7 +3,6 @@ import type { Cluster, Server, ServerPause } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
 import { serverName } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
-import { isIdleGc } from '../../../facts/pauses/gcProfile.ts';
 import { findOngoingGc } from '../../../facts/pauses/ongoingGc.ts';
 import { gcPausesOf } from '../../../facts/pauses/serverPauses.ts';
 import { instant } from '../../../log/instant.ts';
@@ -76,11 +75,6 @@ export async function describeGcPause(
   const detail = await cpuStarvationSentence(pause);
   return {
     certainty: 'proven',
-    ...((await isIdleGc(pause)) && {
-      guess: {
-        suspects: t('too little CPU, swapping, a freeze of its host, or a slow disk under the GC log'),
-      },
-    }),
     servers: [server],
     label: /^[\w-]+ GC$/.test(name) ? name : t('JVM pause'),
     verbPhrase,

@@ -7,11 +7,10 @@ import { serverName } from '../../names.ts';
 import { keepNewest } from '../../omissions.ts';
 import { explainsOutage, pausesOfGcOnlyServers } from '../../pauses/gcOnlyServers.ts';
 import { hasRecordIn } from '../../pauses/logSilences.ts';
-import { gcPausesOf, pauseUntil, reportedPauses } from '../../pauses/serverPauses.ts';
+import { gcPausesOf, maxStepDownMs, pauseUntil, reportedPauses } from '../../pauses/serverPauses.ts';
 import { lacksQuorumWithout } from '../../quorum.ts';
 import { leadershipFollowedIn, leadershipsOf } from '../roles/leaders.ts';
 import { periodsEndingAfter } from '../roles/periods.ts';
-import { NEAR_MS } from './failures.ts';
 import { outagesOf, peerReportOf, type ServerOutage, withUnknownEnd } from './outages.ts';
 
 /** How many of a standalone server's latest stalls are listed. */
@@ -68,8 +67,7 @@ async function stallsOfLeaders(
       continue;
     const pause = await pauseUntil(at, server, cluster);
     const period = pause && periodAt(server, pause.from);
-    const keptMs = Math.max(server.timeoutMs / 2, NEAR_MS);
-    if (!period || period.to <= pause.to + keptMs) continue;
+    if (!period || period.to <= pause.to + maxStepDownMs(server)) continue;
     const hasTimedOutOnResume = pause.isLowerBound === true && timedOutAt !== undefined;
     if (pause.to - pause.from <= server.timeoutMs && !hasTimedOutOnResume) continue;
     const end = isLeftAlone(pause, period, cluster)
