@@ -11,7 +11,7 @@ import { type DecoratedLine, decoratorsOf, type DecoratorLayout } from './decora
 import { isExit } from './exit.ts';
 import { UnifiedHeaderFinder } from './headerFinder.ts';
 import { landmarkOf } from './landmarks.ts';
-import { type GcMessage, messageOf } from './messages.ts';
+import { type GcMessage, messageOf, TROUBLE_WORDS } from './messages.ts';
 import { tokensOf } from './tokens.ts';
 
 /** The detected traits of an -Xlog file. */
@@ -71,6 +71,9 @@ const ENTERING = 'Entering safepoint region: ';
 const EVENT_LINE =
   /Pause |User=|Using [A-Z]|Safepoint "|Total time|Entering safepoint| Stall \(|(?:Concurrent|Collection|Generation) .{0,200}->/;
 
+/** Matches those lines, and every other one that may be more than a detail. */
+const NOTABLE_LINE = new RegExp(`${EVENT_LINE.source}|Concurrent |warning|error|${TROUBLE_WORDS}`, 'i');
+
 function recordsIn(section: Section, { layout }: UnifiedTraits, purpose: Purpose | undefined): LogRecord[] {
   const lines = linesIn(section, layout, purpose);
   linkSummaries(lines);
@@ -99,7 +102,7 @@ function linesIn(section: Section, layout: DecoratorLayout, purpose: Purpose | u
   const lines: SectionLine[] = [];
   section.lines.forEach((fullLine, index) => {
     if (purpose === 'collections' && !EVENT_LINE.test(fullLine)) return;
-    if (purpose === 'events' && isRoutineSafepoint(fullLine)) return;
+    if (purpose === 'events' && (!NOTABLE_LINE.test(fullLine) || isRoutineSafepoint(fullLine))) return;
     const bytes = Buffer.from(fullLine);
     const stamp = finder.stampAt(bytes, 0, bytes.length);
     if (Number.isNaN(stamp)) {

@@ -34,8 +34,9 @@ const YOUNG_KIND = /^(?:Normal|Concurrent Start|Prepare Mixed|Mixed)$/;
 /** Shenandoah and ZGC print in parentheses what a pause did, not its cause. */
 const PAUSE_WITHOUT_CAUSE = /^Pause (?:Init |Final|Degenerated|Mark|Relocate)/;
 /** Important messages that are not GCs: exhausted memory, or an abandoned concurrent cycle. */
-const TROUBLE =
-  /^(?:To-space exhausted|Out Of Memory|Failed to allocate |Cancelling |Concurrent Mark Abort|Concurrent .{0,60}(?:cancelled|aborted)|Relocation failed|Evacuation Failure)/i;
+export const TROUBLE_WORDS =
+  'To-space exhausted|Out Of Memory|Failed to allocate |Cancelling |Concurrent Mark Abort|Concurrent .{0,60}(?:cancelled|aborted)|Relocation failed|Evacuation Failure';
+const TROUBLE = new RegExp(`^(?:${TROUBLE_WORDS})`, 'i');
 /** Matches a ZGC stall, in which one thread waits for memory or for an object to be moved. */
 const STALLED = new RegExp(
   String.raw`^(?<name>(?:Allocation|Relocation) Stall) \(.{0,200}\) (?<ms>${DECIMAL})ms$`,
