@@ -149,7 +149,7 @@ describe('a text that only mentions ZooKeeper', () => {
       const text = readFileSync(join(folder, name), 'utf8');
       return [text, text.replace(/\d{4}-\d\d-\d\d[ T][\d:,.]{8,12}/g, '')].some((candidate) => {
         const found = recognise(candidate);
-        return [found, found?.standIn?.recognition].some(
+        return [found, found?.undated?.[0]?.recognition].some(
           (recognition) => recognition?.format.id === 'zookeeper',
         );
       });

@@ -85,7 +85,7 @@ export function memberText(member: MemberAt): string {
 /** Formats the file's name and 1-based line: `zookeeper.log:48211`. */
 export function fileAndLine(uri: string, hit: Pick<Hit, 'line'> | undefined): string {
   // A fragment only says which part of the file the log is.
-  const file = uri.slice(uri.lastIndexOf('/') + 1).replace(/#.*/, '');
+  const file = uri.slice(uri.lastIndexOf('/') + 1).replace(/^untitled:|#.*/g, '');
   const name = visibleText(decodeURIComponent(file));
   return hit?.line === undefined ? name : `${name}:${hit.line + 1}`;
 }

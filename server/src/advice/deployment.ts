@@ -129,7 +129,10 @@ export function distributionIn(deployment: Deployment, targets: Targets): Distri
   const members = [...membersIn(deployment, targets), ...deployment.members];
   const known = members.find((member) => member.configPath ?? recognise(member).runsIn);
   const { unlisted = {} } = deployment;
-  return recognise(known ?? (recognise(unlisted).runsIn === 'container' ? unlisted : (members[0] ?? {})));
+  return recognise(
+    known ??
+      (recognise(unlisted).runsIn === 'container' || unlisted.launcher ? unlisted : (members[0] ?? {})),
+  );
 }
 
 /** Whether ZooKeeper's own scripts can be used on the targets. */

@@ -82,6 +82,9 @@ function placeCommand(step: AdviceStep, deployment: Deployment, hasExited: HasEx
   if (client) return { ...step, command: forClient(command, client, deployment) };
   const members = membersIn(deployment, servers);
   if (podsAmong(members).length > 0) return forPods(step, command, members);
+  // A pod that has no log has not started, and nothing runs in it until it does.
+  if (members.length === 0 && deployment.unlisted?.launcher?.kind === 'pod')
+    return { ...step, command: step.isServingCheck ? inPod(command, {}) : undefined };
   if (addressesIn(deployment, servers).length > 0) return forContainers(step, command, deployment, hasExited);
   return deployment.hasOnlyComposeClients ? { ...step, command: undefined } : step;
 }

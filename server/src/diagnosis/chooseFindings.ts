@@ -1,5 +1,4 @@
-// A short input is read in several ways, from the rules down to single lines of any program. Each reading offers
-// what it finds, and this file alone decides what is reported.
+// Each rule reads the lines of a short excerpt by itself. This file decides which of their findings are reported.
 import type { Span } from '../log/instant.ts';
 import { isUnknownCause } from '../protocol/causeTraits.ts';
 import type { CauseCategory, IncidentCause, LineLocation } from '../protocol/incidents.ts';
@@ -23,32 +22,28 @@ import {
 /** What the choice needs to know of a finding. */
 export interface Claim extends Pick<IncidentCause, 'id' | 'kind' | 'certainty'> {
   readonly isIncident: boolean;
-  /** Undefined for lines without dates, which may be of any time. */
-  readonly span: Span | undefined;
+  readonly span: Span;
   /** The servers that it is about. Empty if the lines do not say. */
   readonly servers: readonly (number | string | undefined)[];
   /** The client whose own log shows it, if several programs have logs. */
   readonly client?: string | undefined;
   /** Its evidence, the deciding line first. */
   readonly lines: readonly LineLocation[];
-  /** True if it shows that a session ended, which a lost connection does not say. */
-  readonly showsExpiry?: boolean;
 }
 
 /**
- * Chooses among the findings of several readings. The first is what the rules have `reported`, and the others follow
- * from the best informed to the least. Findings that are more than `reachMs` apart are about different events.
+ * Chooses what the excerpt rules add to the `reported` findings. Each of the `readings` has the findings of one rule,
+ * the best informed first. Findings that are more than `reachMs` apart are about different events.
  *
- * 1. A finding is dropped if an earlier reading has it already.
- * 2. One that may be a mere effect is dropped if another reading has a graver one.
- * 3. A reported problem without a cause is dropped if another reading finds the cause on the same line.
+ * 1. A finding is dropped if an earlier rule has it already.
+ * 2. One that may be a mere effect is dropped if another rule has a graver one.
  */
 export function chooseFindings<Finding>(
   reported: readonly Finding[],
   readings: readonly (readonly Finding[])[],
   claimOf: (finding: Finding) => Claim,
   reachMs: number,
-): Set<Finding> {
+): Finding[] {
   const distinct = reported.map((finding) => ({ finding, claim: claimOf(finding), reading: reported }));
   for (const reading of readings) {
     const offers = reading.map((finding) => ({ finding, claim: claimOf(finding), reading }));
@@ -59,18 +54,18 @@ export function chooseFindings<Finding>(
       );
     distinct.push(...offers.filter(({ claim }) => !isRepeat(claim)));
   }
-  const chosen = distinct.filter(({ claim, reading }) => {
-    const others = distinct.filter((other) => other.reading !== reading).map((other) => other.claim);
-    if (reading !== reported)
-      return !others.some((other) => isNear(other, claim, reachMs) && explains(other, claim));
-    const isVague = isUnknownCause(claim) && !claim.isIncident;
-    return !(isVague && others.some((other) => !isUnknownCause(other) && accountsForLine(other, claim)));
-  });
-  return new Set(chosen.map(({ finding }) => finding));
+  const isEffect = ({ claim, reading }: (typeof distinct)[number]): boolean =>
+    distinct.some(
+      (other) =>
+        other.reading !== reading && isNear(other.claim, claim, reachMs) && explains(other.claim, claim),
+    );
+  return distinct
+    .filter((offer) => offer.reading !== reported && !isEffect(offer))
+    .map(({ finding }) => finding);
 }
 
 const isNear = ({ span: a }: Claim, { span: b }: Claim, reachMs: number): boolean =>
-  !a || !b || (a.from - reachMs <= b.to && b.from - reachMs <= a.to);
+  a.from - reachMs <= b.to && b.from - reachMs <= a.to;
 
 const mayShareServer = ({ servers: a }: Claim, { servers: b }: Claim): boolean =>
   a.length === 0 || b.length === 0 || a.some((server) => b.includes(server));
@@ -142,23 +137,21 @@ const SYMPTOM_IDS: ReadonlySet<string> = new Set([
 
 const GRAVITY = {
   clientSymptom: 0,
-  lostSession: 1,
   /** `Too many connections`: it explains a client's trouble, but nothing that happened to a server. */
-  clientFault: 2,
+  clientFault: 1,
   /** `ZooKeeperServer not running`, or a slow fsync that cost no role. */
-  symptom: 3,
+  symptom: 2,
   /** `Cannot open channel`, which may be why a server does not serve. */
-  suspicion: 4,
+  suspicion: 3,
   /** A server lost its role, ended or could not listen, and another line may say why. */
-  failure: 5,
-  fault: 6,
+  failure: 4,
+  fault: 5,
 } as const;
 
 function gravityOf(claim: Claim): number {
   const isUnknown = isUnknownCause(claim);
   if (claim.isIncident) return isUnknown || isOnlyProcessEnd(claim) ? GRAVITY.failure : GRAVITY.fault;
-  if (isAboutClient(claim) && isUnknown)
-    return claim.showsExpiry ? GRAVITY.lostSession : GRAVITY.clientSymptom;
+  if (isAboutClient(claim) && isUnknown) return GRAVITY.clientSymptom;
   if (isAboutClient(claim) || isOfClients(claim)) return GRAVITY.clientFault;
   if (SYMPTOM_IDS.has(claim.id) || isStall(claim)) return GRAVITY.symptom;
   if (!isUnknown && claim.certainty !== 'proven') return GRAVITY.suspicion;

@@ -43,7 +43,7 @@ export async function diagnoseExcerpts(
     (finding) => claimOf(finding, cluster),
     reachMsOf(cluster),
   );
-  return readings.flat().filter((problem) => chosen.has(problem));
+  return readings.flat().filter((problem) => chosen.includes(problem));
 }
 
 function claimOf(finding: ExplainedSpan | Diagnosed<ProblemFinding>, cluster: Cluster): Claim {

@@ -30,6 +30,8 @@ import { sessionAuth } from './rules/sessions/auth.ts';
 
 /** What one record shows. The lowest `rank` says most. */
 export interface LineFinding extends Diagnosed<Pick<ProblemFinding, 'label' | 'sentences' | 'fix'>> {
+  /** Equal for the records that show the same: a failure or an error code. */
+  readonly topic: unknown;
   readonly record: LooseRecord;
   readonly quote: TextLine;
   readonly rank: number;
@@ -48,8 +50,8 @@ const PATH = /(?<=[\s='"([]|:2181)\/[A-Za-z_](?:[\w./:@-]{0,300}\w)?/;
 const MAX_NOTES = 3;
 
 const isWarning = ({ level }: LooseRecord): boolean => level === 'WARN' || level === 'ERROR';
-const isAboutZooKeeper = ({ lines }: LooseRecord): boolean =>
-  lines.some(({ text }) => mentionsZooKeeper(text));
+const isAboutZooKeeper = ({ lines, code }: LooseRecord): boolean =>
+  code !== undefined || lines.some(({ text }) => mentionsZooKeeper(text));
 
 /** Returns the message and the lines below it. */
 const linesOf = ({ line, message, lines }: LooseRecord): TextLine[] => [
@@ -96,13 +98,14 @@ function diagnoseRecord(record: LooseRecord): LineFinding | undefined {
 function diagnoseErrorCode(record: LooseRecord): LineFinding | undefined {
   for (const quote of messagesOf(record).reverse()) {
     const isMissing = record.level === 'ERROR' && statesMissingZnode(quote.text);
-    const code = errorNamedIn(quote.text) ?? (isMissing ? errorCodeOf('NoNode') : undefined);
+    const name = isMissing ? 'NoNode' : quote.line === record.line && record.code;
+    const code = errorNamedIn(quote.text) ?? (name ? errorCodeOf(name) : undefined);
     if (!code) continue;
     const isState = STATES.includes(code.name);
     // Applications expect the errors of single requests, such as `NodeExists`, and then log them at INFO.
     if (!isState && !isWarning(record)) continue;
     const rank = RANKING.indexOf(isState ? code.name : 'request');
-    return { ...describeCode(code, quote.text), record, quote, rank };
+    return { ...describeCode(code, quote.text), topic: code, record, quote, rank };
   }
   return undefined;
 }
@@ -116,6 +119,7 @@ function describeException(exception: ExceptionReading, record: LooseRecord): Li
   return {
     id,
     kind,
+    topic: failure ?? exception.text,
     label: title,
     sentences: [serverSentence(who, failedPhrase(exception)), meaning ?? t('This exception is not known.')],
     fix: () => check ?? searchForException(exception),
@@ -131,7 +135,7 @@ function describeException(exception: ExceptionReading, record: LooseRecord): Li
 function describeCode(
   { name, meaning, check }: ErrorCode,
   line: string,
-): Omit<LineFinding, 'record' | 'quote' | 'rank'> {
+): Omit<LineFinding, 'topic' | 'record' | 'quote' | 'rank'> {
   if (name === 'SessionExpired' || name === 'ConnectionLoss') {
     const [label, text] =
       name === 'SessionExpired'

@@ -18,6 +18,8 @@ export interface Attachment extends AttachmentType {
   /** Set if its path names a server that several ensembles have, and nothing tells which one is meant. */
   readonly fitsSeveral?: true;
   readonly stated?: Stated | undefined;
+  /** For output that notes quote: their whole text. */
+  readonly notesText?: string;
   /** For a dump of a cluster: how many of its logs a limit left out. */
   readonly skippedLogs?: number;
   /** Present if a collector wrapped its lines. Returns '' for a line of another container. */

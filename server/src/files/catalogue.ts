@@ -1,5 +1,5 @@
 import { t } from '#translate';
-import { HEAD_BYTES, namesSeveralServers } from '../formats/detect.ts';
+import { HEAD_BYTES } from '../formats/detect.ts';
 import { withPlainSpaces } from '../log/copiedText.ts';
 import { parseBundleUri, parseSliceUri } from '../protocol/documentUris.ts';
 import { mapConcurrently } from '../reading/promises.ts';
@@ -175,8 +175,6 @@ async function isUnchanged(log: LogFile | Unusable): Promise<boolean> {
 const pathOf = (file: LogFile | Unusable): string =>
   isLog(file) && file.path !== undefined ? file.path : pathOfUri(file.uri);
 
-/** A new document with lines of several servers is a paste, in which each line keeps its own server. */
-function originOfUnsaved(uri: string, text: string): TextOrigin {
-  const isShortAndNew = uri.startsWith('untitled:') && text.length <= HEAD_BYTES;
-  return isShortAndNew && namesSeveralServers([`${text}\n`]) ? 'paste' : 'file';
-}
+/** A short new document is a paste, in which each line keeps its own writer. */
+const originOfUnsaved = (uri: string, text: string): TextOrigin =>
+  uri.startsWith('untitled:') && text.length <= HEAD_BYTES ? 'paste' : 'file';

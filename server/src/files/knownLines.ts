@@ -43,7 +43,7 @@ export function knownPartIn(
   if (decoded) return line;
   const bytes = Buffer.from(line);
   // The stamps of a paste may be made up.
-  const hasOwnStamps = !quoted && !recognition.standIn;
+  const hasOwnStamps = !quoted && !recognition.undated;
   if (hasOwnStamps && Number.isFinite(dialect.headerFinder(number).stampAt(bytes, 0, bytes.length)))
     return line;
   return knownPart(line) ?? '';

@@ -23,8 +23,8 @@ export async function findSubject(catalogue: LogCatalogue, params: SubjectParams
   return logs.every(({ recognition }) => recognition.format.id === 'gc') ? 'gc' : 'zookeeper';
 }
 
-/** Messages without dates are read as another program's log, with a stand-in. */
-const isOurs = (log: LogFile): boolean => !isFromOtherProgram(log) || log.recognition.standIn !== undefined;
+/** Messages without dates are read as another program's log. */
+const isOurs = (log: LogFile): boolean => !isFromOtherProgram(log) || log.recognition.undated !== undefined;
 
 const withoutRecords = (text: string): string =>
   text

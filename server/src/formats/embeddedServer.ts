@@ -93,9 +93,9 @@ const hasServerLayout = (line: string): boolean => /\[myid:\d{0,19}\]/.test(line
 
 /** Splits a short text that was detected as a server's log, if a client's lines in another layout are among it. */
 export function withPastedClient(head: FileHead, detected: Recognised): Recognised {
-  const { format, parts, dialect, standIn } = detected;
+  const { format, parts, dialect, undated } = detected;
   if (format !== zookeeper || !head.isWhole || head.lines.length > MAX_PASTED_LINES) return detected;
-  if ((parts ?? dialect.clients ?? standIn) || !head.lines.some(hasServerLayout)) return detected;
+  if ((parts ?? dialect.clients ?? undated) || !head.lines.some(hasServerLayout)) return detected;
   const isForeign = (line: string): boolean =>
     /^.{0,40}\d\d:\d\d:\d\d/.test(line) && !line.includes('[myid:') && !isServerLine(line);
   const lines = head.lines.filter(isForeign);

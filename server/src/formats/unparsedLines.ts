@@ -35,8 +35,8 @@ const MAX_REPAIRED_LINES = 200;
  * records go on below with a word that would not have fitted. False for a short paste whose lines were joined again.
  * `lines` must be neighbours in their file.
  */
-export function looksWrapped({ lines }: FileHead, { dialect, isRestored, standIn }: Recognition): boolean {
-  const isRepaired = (isRestored ?? standIn) !== undefined && lines.length <= MAX_REPAIRED_LINES;
+export function looksWrapped({ lines }: FileHead, { dialect, isRestored, undated }: Recognition): boolean {
+  const isRepaired = (isRestored ?? undated) !== undefined && lines.length <= MAX_REPAIRED_LINES;
   if (!(dialect?.catalogue ?? dialect?.clients) || isRepaired) return false;
   const lengths = new Int32Array(lines.map(({ length }) => length)).sort();
   const width = lengths[Math.floor(lengths.length * (1 - MAX_LONGER_SHARE))] ?? 0;

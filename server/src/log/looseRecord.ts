@@ -18,8 +18,8 @@ export interface LooseRecord {
   readonly isQuotable: boolean;
   /** Set if the reader of that kind of log knows it. */
   readonly writer: 'server' | 'client' | undefined;
-  /** The id of the server that wrote it, if the line has it. */
-  readonly myid: string | undefined;
+  /** The error code that the reader of clients finds in it. */
+  readonly code: string | undefined;
   /** Set if the reader of clients knows the message, but not the error in it. */
   readonly hasUnknownError: boolean;
   /** Its row in the catalogue of ZooKeeper's messages. The meaning is translated when it is shown. */

@@ -12,6 +12,7 @@ import type {
 } from 'vscode-languageserver/node';
 import { memberIdentity } from '../correlation/members.ts';
 import { codeLens } from '../features/document/codeLens.ts';
+import { compactNotes } from '../features/document/compactNotes.ts';
 import { compactView } from '../features/document/compactView.ts';
 import { cursor } from '../features/document/cursor.ts';
 import { documentSymbols } from '../features/document/documentSymbols.ts';
@@ -106,11 +107,14 @@ export async function compactLines(
   { editor }: Context,
   params: CompactParams,
 ): Promise<CompactRange[] | null> {
+  const notes = await notesIn(editor, params.uri);
+  if (notes) return compactNotes(notes, editor.documents.all.get(params.uri)?.lineCount ?? 0, params);
   // An application's log is found only with a line.
   const document =
     (await documentInLog(editor, params.uri)) ?? (await documentInLog(editor, params.uri, params.fromLine));
   if (!document) return null;
   const file = orGenericLog(await editor.workspace.catalogue.find(sourceUriOf(params.uri)));
+  if (isLog(file) && file.quoted) return compactNotes(file, document.source.lineCount, params);
   const parts = (isLog(file) && file.parts) || [];
   const isShared =
     parts.some(({ dialect }) => dialect.prefix) ||

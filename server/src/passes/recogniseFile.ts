@@ -74,7 +74,7 @@ async function withLastLayout(
   source: ByteSource,
 ): Promise<RecognisedFile | undefined> {
   const first = recognitionOf(file);
-  const isOneLog = first?.dialect.catalogue && !(first.parts ?? first.collector ?? first.standIn);
+  const isOneLog = first?.dialect.catalogue && !(first.parts ?? first.collector ?? first.undated);
   if (!isOneLog || (source.unpack && !head.isWhole)) return undefined;
   const bytes = await wholeLinesAt(source, Math.max(0, source.size - END_BYTES), END_BYTES);
   const finder = first.dialect.headerFinder();

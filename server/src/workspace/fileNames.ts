@@ -19,7 +19,7 @@ export class FileNames {
   readonly nameOf = (uri: string): string => {
     const inside = parseBundleUri(uri);
     if (inside) return [this.nameOf(inside.file), ...inside.inside].join('!/');
-    if (!uri.startsWith('file:')) return nameOfText(uri) ?? fileOf(uri);
+    if (!uri.startsWith('file:')) return nameOfText(uri) ?? fileOf(uri).replace(/^untitled:/, '');
     const path = fileURLToPath(fileOf(uri));
     const relativePath = relative(this.base, path);
     return relativePath.startsWith('..') || relativePath === '' || this.base === sep ? path : relativePath;

@@ -1,12 +1,13 @@
-import { inPlace, readLooseText } from '../files/excerpts/notesLog.ts';
+import { readLooseText } from '../files/excerpts/notesLog.ts';
 import { isLog, type LogFile, type Unusable } from '../files/logFile.ts';
 import { readNotes } from '../files/notes.ts';
 import { fileOf } from '../files/partAt.ts';
-import { openLogText } from '../files/recogniseLog.ts';
 import { withoutDescriptions } from '../files/describedStates.ts';
 import { cached } from '../log/cached.ts';
-import type { LooseText, TextLine } from '../log/looseRecord.ts';
-import { Snapshot } from './snapshot.ts';
+import type { LooseText } from '../log/looseRecord.ts';
+import { isOutputOfZooKeeper } from '../zookeeper/attachments.ts';
+import { mentionsZooKeeper } from '../zookeeper/exceptions/namedErrors.ts';
+import type { Snapshot } from './snapshot.ts';
 
 /** Notes, a paste or a short file. A person chose its lines, so each deserves an answer. */
 export interface ShortInput extends LooseText {
@@ -20,6 +21,8 @@ export interface ShortInput extends LooseText {
 const MAX_BYTES = 64 << 10;
 /** More logs than this are a collection. */
 const MAX_FILES = 3;
+/** The most excerpts of console output that are read in one text. */
+const MAX_OUTPUTS = 50;
 
 /** Returns the notes that are analysed, and the other files if they are few and short. */
 export async function shortInputsOf(snapshot: Snapshot): Promise<ShortInput[]> {
@@ -43,7 +46,7 @@ export async function shortInputsOf(snapshot: Snapshot): Promise<ShortInput[]> {
   return inputs;
 }
 
-const contentOf = cached(async (file: LogFile | Unusable, { bundles }: Snapshot) => {
+const contentOf = cached(async (file: LogFile | Unusable, { bundles, logs }: Snapshot) => {
   // These have readers of their own, and list errors that are long past.
   if (!isLog(file) && !/^(?:output|system-log)$/.test(file.attachment?.kind ?? 'output')) return undefined;
   const notesText = isLog(file) ? file.notesText : undefined;
@@ -54,17 +57,11 @@ const contentOf = cached(async (file: LogFile | Unusable, { bundles }: Snapshot)
   // Any of these lines may be quoted in an answer.
   const shareable = await withoutDescriptions(text.split('\n'));
   const { records, outputs } = await readLooseText(shareable.join('\n'));
-  // The rules have read a file that is console output as a whole.
-  return { text, records, outputs: !isLog(file) && file.attachment ? [] : outputs };
+  // The rules read a file that is console output as a whole.
+  if (!isLog(file) && file.attachment) return { text, records, outputs: [] };
+  const hasServer = logs.some(({ dialect }) => dialect.catalogue);
+  const isRelevant = (lines: LooseText['outputs'][number]): boolean =>
+    isOutputOfZooKeeper('', lines.map((line) => line.text).join('\n'));
+  const relevant = !hasServer && mentionsZooKeeper(text) ? outputs : outputs.filter(isRelevant);
+  return { text, records, outputs: relevant.slice(0, MAX_OUTPUTS) };
 });
-
-/** Returns a snapshot of some lines of a file, at their places, as if it had no others. */
-export async function snapshotOfLines(
-  uri: string,
-  lines: readonly TextLine[],
-  { settings, bundles, nameOf }: Snapshot,
-): Promise<Snapshot> {
-  const file = await openLogText(uri, 0, inPlace(lines));
-  const files = isLog(file) ? { logs: [file] } : { logs: [], unusable: [file] };
-  return new Snapshot(files, { settings, bundles, nameOf, limits: { readAll: true } });
-}

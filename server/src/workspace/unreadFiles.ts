@@ -22,7 +22,7 @@ const undatedLogs = ({ logs, otherLogs }: Snapshot): UnreadFile[] =>
   (logs.length > 0 ? otherLogs : [])
     .filter(
       ({ uri, recognition, dialect }) =>
-        recognition.standIn && dialect.timeBase === 'none' && LOG_FILE_NAME.test(uri),
+        recognition.undated && dialect.timeBase === 'none' && LOG_FILE_NAME.test(uri),
     )
     .map(({ uri }) => ({ uri, reason: t('the lines have no dates that can be read') }));
 

@@ -2,6 +2,7 @@ import { t } from '#translate';
 import * as vscode from 'vscode';
 import { isHandledLog, type ServerProcess } from '../../connection/languageClient.ts';
 import type { Presence } from '../../detection/presence.ts';
+import { mayBeSupportedLog } from '../../detection/recogniseContent.ts';
 import type { IncidentsView } from '../incidents/view.ts';
 import { type Blocks, CompactEditor } from './compactEditor.ts';
 import { isNarrow } from './paneWidth.ts';
@@ -119,6 +120,7 @@ export class CompactView implements vscode.Disposable {
 
   #supports(document: vscode.TextDocument): boolean {
     if (!this.#presence.isShown) return false;
+    if (document.languageId === 'markdown') return mayBeSupportedLog(document);
     return LANGUAGES.has(document.languageId) ? isHandledLog(document) : this.#isClientLog(document);
   }
 

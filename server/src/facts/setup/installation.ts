@@ -125,7 +125,7 @@ export async function installationOf(server: Server, cluster: Cluster): Promise<
 export async function installationWithoutLog(
   cluster: Cluster,
   server?: Server,
-): Promise<Pick<Installation, 'signs'> & { readonly launcher?: Launcher & Container }> {
+): Promise<Pick<Installation, 'signs' | 'launcher'>> {
   if (server && server.logs.length > 0) return {};
   const unlogged = await containersWithoutLog(cluster);
   const hasOthers = unlogged.length > 0 || cluster.servers.some(({ container }) => container?.isCompose);
@@ -138,6 +138,8 @@ export async function installationWithoutLog(
     .flatMap(({ lines }) => lines.slice(0, SCRIPT_OUTPUT_LINES).map(({ text }) => text))
     .join('\n');
   if (hasOthers) return { launcher: { ...container, kind: 'container' }, signs };
+  const pasted = cluster.ensemble.roster.attachments.map(({ notesText = '' }) => notesText);
+  if ([signs, ...pasted].some((text) => KUBERNETES.test(text))) return { launcher: UNNAMED_POD, signs };
   return { ...(IMAGE_CONFIG.test(signs) && { launcher: UNNAMED_CONTAINER }), signs };
 }
 
@@ -146,6 +148,10 @@ const USED_CONFIG = /^(?:\d{4}-\S{15,31} )?Using config: (.+)/m;
 /** An image has its configuration in this folder at the root, and no package for hosts does. */
 const IMAGE_CONFIG = /^Using config: \/conf\/zoo\.cfg$/m;
 const UNNAMED_CONTAINER = { kind: 'container', isCompose: false } as const;
+/** Matches what a person pastes beside the lines of a pod: a command of Helm or kubectl, or its status. */
+const KUBERNETES =
+  /\b(?:helm (?:install|upgrade)|kubectl (?:logs|get|describe|apply)) .{0,200}(?:zoo|zk)|(?:zoo|zk).{0,100}\bCrashLoopBackOff/;
+const UNNAMED_POD = { kind: 'pod', name: undefined, namespace: undefined } as const;
 const SCRIPT_OUTPUT_BYTES = 8 << 10;
 const SCRIPT_OUTPUT_LINES = 100;
 
@@ -249,8 +255,11 @@ async function launcherOf(
   // A log of errors only has no host name, but the start script may list the servers by their cluster DNS names.
   const listed = /\.([\w-]{1,63})\.svc(?:\.[\w.-]{1,100})?:\d{1,5}:\d/.exec(scriptOutput);
   if (listed) return { kind: 'pod', name: undefined, namespace: listed[1] };
-  const container = server.container ?? (await installationWithoutLog(cluster, server)).launcher;
-  if (container) return { ...container, kind: 'container' };
+  if (server.container) return { ...server.container, kind: 'container' };
+  const log = server.logs[0]?.log;
+  if (KUBERNETES.test(log?.notesText ?? log?.unsavedText ?? '')) return UNNAMED_POD;
+  const { launcher } = await installationWithoutLog(cluster, server);
+  if (launcher) return launcher;
   const unit = (await linesOf('unit-status'))
     .flatMap((line) => /^.{0,4}?([\w@.-]{1,80})\.service\b/.exec(line)?.[1] ?? [])
     .find(isServerUnit);

@@ -93,7 +93,7 @@ export async function exportKindOf(
   const syntax = found ? undefined : syntaxOf(head);
   if (syntax) return syntax;
   if (hasFrames(head)) return FRAMES;
-  if (hasUptimes(head) && !found?.standIn) return UPTIMES;
+  if (hasUptimes(head) && !found?.undated) return UPTIMES;
   const storage = storageOf(head);
   const isServersJson = storage === 'json' && found?.dialect.catalogue !== undefined;
   const needsSample = !found || found.parts !== undefined || storage === 'index' || isServersJson;

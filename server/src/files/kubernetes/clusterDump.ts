@@ -48,7 +48,7 @@ export async function logsInDump(source: ByteSource): Promise<{ parts: LogInFile
     const bytes = await bytesAt(source, from, Math.min(HEAD_BYTES, to - from));
     const head = headOf(`${container}.log`, bytes, to - from <= HEAD_BYTES);
     const found = detectAny(head);
-    if (!found || found.standIn) continue;
+    if (!found || found.undated) continue;
     if (isLarge && found.format.isGeneric && !CLIENT_MARKS.some((mark) => bytes.includes(mark))) {
       skippedLogs++;
       continue;

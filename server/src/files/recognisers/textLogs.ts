@@ -20,7 +20,7 @@ export const supportedLog: Recogniser = async (file) => {
   const { found } = verdict;
   const exported = asExport(file) ?? (await lineExportIn(file, found));
   const convertedUri = exported?.convertedUri;
-  const isOneSource = found.dialect.catalogue && !(found.parts ?? found.standIn);
+  const isOneSource = found.dialect.catalogue && !(found.parts ?? found.undated);
   const maySplit = isOneSource && convertedUri === undefined;
   const servers = maySplit ? await serversInFile(file.source, head, file.headBytes, found.dialect) : [];
   const mayLackHosts = isOneSource && !found.collector && servers.length === 0 && !asExport(file);

@@ -1,5 +1,7 @@
-// What the lines of a short input add to each other, once every reading has offered its findings.
-import { isOfClients } from '../../diagnosis/traits.ts';
+// What the lines of a short input add to each other, once all findings are known.
+import { clientNoConnection } from '../../diagnosis/rules/clientLog/noConnection.ts';
+import { EXCEPTION_RULES } from '../../diagnosis/rules/exceptions/index.ts';
+import { faultKey, isOfClients } from '../../diagnosis/traits.ts';
 import type { ExcerptRecord } from '../../facts/excerpts/excerptRecords.ts';
 import { MAX_EVENT_MS } from '../../facts/state/history/logCoverage.ts';
 import { fileOf } from '../../files/partAt.ts';
@@ -7,7 +9,8 @@ import { findIncidents } from '../../incidents/incidents.ts';
 import { describedBy } from '../../incidents/statements.ts';
 import type { Span } from '../../log/instant.ts';
 import { isUnknownCause } from '../../protocol/causeTraits.ts';
-import type { IncidentsAnswer, ListedFinding } from '../../protocol/incidents.ts';
+import type { IncidentsAnswer, ListedFinding, Problem } from '../../protocol/incidents.ts';
+import { timeNotes } from '../../workspace/clocks/timeDoubts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { onlyClientsNote } from './incidentCoverage.ts';
 import { isError, uncitedLineNotes } from './lineNotes.ts';
@@ -17,6 +20,43 @@ const isNear = (finding: ListedFinding, other: Span | ListedFinding): boolean =>
   'undated' in finding ||
   'undated' in other ||
   (finding.from - MAX_EVENT_MS <= other.to && other.from - MAX_EVENT_MS <= finding.to);
+
+/** Whether a problem says more than some findings: it is another fault, or a symptom that none of them explains. */
+export function isNewBeside(findings: readonly ListedFinding[], problem: Problem): boolean {
+  const { cause } = problem;
+  const accountsFor = (other: ListedFinding): boolean => {
+    if (!isUnknownCause(cause)) return faultKey(other.cause) === faultKey(cause);
+    if (other.findingType === 'incident' || other.cause.id === cause.id || VAGUE_IDS.has(cause.id))
+      return true;
+    // What a client did explains nothing that happened to a server.
+    return !isUnknownCause(other.cause) && (cause.servers.length === 0 || !isOfClients(other.cause));
+  };
+  return !findings.some((other) => isNear(other, problem) && accountsFor(other));
+}
+
+/** These say only that something failed. */
+const VAGUE_IDS: ReadonlySet<string> = new Set([EXCEPTION_RULES.unknown.id, clientNoConnection.id]);
+
+/** Adds problems to an answer. The notes of an empty answer would deny them. */
+export async function withProblems(
+  answer: IncidentsAnswer,
+  problems: readonly Problem[],
+  snapshot: Snapshot,
+): Promise<IncidentsAnswer> {
+  if (problems.length === 0) return answer;
+  const wasEmpty = answer.incidents.length + answer.problems.length === 0;
+  return {
+    ...answer,
+    problems: [...problems, ...answer.problems].sort((a, b) => a.from - b.from),
+    ...(wasEmpty && { notes: [...(answer.omissions ?? []), ...(await notesOnLogs(snapshot))] }),
+  };
+}
+
+/** Returns the notes that hold whatever is found. */
+export const notesOnLogs = async (snapshot: Snapshot): Promise<string[]> => [
+  ...(await snapshot.ensemble()).notes,
+  ...(await timeNotes(snapshot)),
+];
 
 /** Explains the warnings that no finding cites, and drops a client's guesses where a server's own lines say more. */
 export async function withOtherLines(

@@ -27,7 +27,6 @@ import { withOtherLines } from './besideFindings.ts';
 import { quietServerNotes, unseenRolloutNotes } from './blindSpots.ts';
 import { coverageNotes, outsideLogsNote } from './incidentCoverage.ts';
 import { joinIncidents } from './joinIncidents.ts';
-import { withLastPass } from './lastPass.ts';
 import { lineNotes } from './lineNotes.ts';
 import { countLogLines, findLogExtent } from './logLines.ts';
 import { omissionNotes } from './omissions.ts';
@@ -36,7 +35,9 @@ import { areWarningsWorthReading, findProblems } from './problems.ts';
 import { toProtocolName } from './protocolCause.ts';
 import { burstToIncident, toProtocolIncident } from './protocolIncident.ts';
 import { withoutSteppedTimes } from './steppedTimes.ts';
-import { withUndated } from './undated.ts';
+import { withRemainingLines } from './remainingLines.ts';
+import { withoutFileTimes, withUndated } from './undated.ts';
+import { undatedLinesOf } from '../../workspace/undatedLines.ts';
 import { unusualInExcerpts } from './unusualInExcerpts.ts';
 
 interface IncidentsOptions extends IncidentsParams {
@@ -59,14 +60,22 @@ export async function incidents(
 ): Promise<IncidentsAnswer> {
   const { from = -Infinity, to = Infinity } = params;
   const answer = await applyRules(snapshot, params, control);
-  const diagnose = (part: Snapshot): Promise<IncidentsAnswer> => applyRules(part, { isBrief: true }, control);
-  const reread = await withLastPass(await withUndated(answer, snapshot, diagnose), {
+  const undated = await undatedLinesOf(snapshot);
+  const ofRules = undated
+    ? await withUndated(
+        answer,
+        snapshot,
+        undated,
+        await applyRules(undated.snapshot, { isBrief: true }, control),
+      )
+    : answer;
+  const explained = await withRemainingLines(
+    withoutFileTimes(ofRules),
     snapshot,
-    span: { from, to },
-    isLocal: params.isLocal ?? false,
-    diagnose,
-  });
-  const extended = await withOtherLines(reread, snapshot, { from, to });
+    { from, to },
+    params.isLocal ?? false,
+  );
+  const extended = await withOtherLines(explained, snapshot, { from, to });
   return extended.problems === answer.problems ? extended : { ...extended, summary: summarise(extended) };
 }
 
@@ -182,7 +191,7 @@ async function incidentsOfEnsemble(
     ...(omissions.length > 0 && { omissions }),
     notes: [
       ...omissions,
-      ...(described.length + problems.length === 0 ? await lineNotes(cluster) : []).map(({ text }) => text),
+      ...(described.length + problems.length === 0 ? await lineNotes(cluster) : []),
       ...notes,
       ...recurring.notes,
       ...(skipsWarnings

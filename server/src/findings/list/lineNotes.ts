@@ -27,17 +27,11 @@ const NOTABLE_KINDS: ReadonlySet<string | undefined> = new Set<MessageKind>([
   'election-waiting',
 ]);
 
-export interface LineNote {
-  readonly text: string;
-  /** The log text that it quotes, if it is about one line. */
-  readonly quote?: string;
-}
-
 /**
  * Explains the lines of a short excerpt, and says which are harmless. Used if no incident or problem was
  * found. `isAlone` is false beside whole logs, where an unknown warning is not what the user asks about.
  */
-export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineNote[]> {
+export async function lineNotes(cluster: Cluster, isAlone = true): Promise<string[]> {
   const excerpts = await excerptsOf(cluster);
   const records = excerpts.flatMap(recordsToExplain);
   const warnings = records.filter(isWarning);
@@ -46,7 +40,7 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineN
       !warnings.includes(record) && (NOTABLE_KINDS.has(record.kind) || whyHarmless(record) !== undefined),
   );
   const chosen = [...warnings, ...others, ...(records.length <= FEW_RECORDS ? records : [])];
-  const notes = new Map<string, LineNote & { readonly isHarmless: boolean }>();
+  const notes = new Map<string, { readonly text: string; readonly isHarmless: boolean }>();
   for (const record of chosen) {
     const reason = sentences(whyHarmless(record), whoSentHttp(record, records)) || undefined;
     const meaning =
@@ -56,10 +50,10 @@ export async function lineNotes(cluster: Cluster, isAlone = true): Promise<LineN
     if (meaning === undefined || notes.has(meaning)) continue;
     const quote = quoteOf(record);
     const text = reason ? t('{0} is harmless. {1}', quote, reason) : t('{0}: {1}', quote, meaning);
-    notes.set(meaning, { text, quote, isHarmless: reason !== undefined });
+    notes.set(meaning, { text, isHarmless: reason !== undefined });
   }
   const explained = [...notes.values()].sort((a, b) => Number(a.isHarmless) - Number(b.isHarmless));
-  return [...clientPortNotes(records).map((text) => ({ text })), ...explained.slice(0, MAX_NOTES)];
+  return [...clientPortNotes(records), ...explained.slice(0, MAX_NOTES).map(({ text }) => text)];
 }
 
 /** Quotes each kind of error or known warning in a short excerpt of which no finding cites a line, errors first. */
@@ -88,7 +82,7 @@ const unknownMeaning = (): string => t('This message is not known, so it may or 
 const quoteOf = (record: ExcerptRecord): string =>
   quoteLog(truncatedToWidth(textOfRecord(record), MAX_QUOTE_LENGTH));
 
-/** Returns the records of a server. `lastPass.ts` explains those of other programs. */
+/** Returns the records of a server. `remainingLines.ts` explains those of other programs. */
 const recordsToExplain = ({ server, records }: Excerpt): readonly ExcerptRecord[] => (server ? records : []);
 
 /** Says what a message and its exception mean. */

@@ -1,122 +1,95 @@
+// Reports what lines without dates show: causes, but no times, durations or impact.
 import { t } from '#translate';
-import { titleIn } from '../../protocol/title.ts';
+import { isOfClients, isOnlyProcessEnd, lacksRootCause } from '../../diagnosis/traits.ts';
 import { capitalised, serverName } from '../../facts/names.ts';
 import { findIncidents } from '../../incidents/incidents.ts';
 import { mainCauseOf } from '../../incidents/mainCause.ts';
 import { describedBy, withHeadline } from '../../incidents/statements.ts';
 import { titleWithServers } from '../../incidents/titles.ts';
-import type { StandIn } from '../../log/format.ts';
 import type { Incident, IncidentsAnswer, LineLocation, Problem, Step } from '../../protocol/incidents.ts';
+import { titleIn } from '../../protocol/title.ts';
+import { mapConcurrently } from '../../reading/promises.ts';
 import { nameOfText } from '../../workspace/pastedText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
-import { standInsOf } from '../../workspace/standIns.ts';
-import { chooseProblems } from './chooseProblems.ts';
-import { type LineNote, lineNotes } from './lineNotes.ts';
+import type { UndatedLines } from '../../workspace/undatedLines.ts';
+import { lineNotes } from './lineNotes.ts';
+import { isNewBeside, withProblems } from './besideFindings.ts';
 import { asUndated } from './steppedTimes.ts';
 
-/**
- * Adds the problems that lines without a date show. Such lines are analysed in a stand-in, a copy of the log
- * with made-up timestamps. `diagnose` analyses one stand-in.
- */
+/** Adds what the rules `found` in the undated lines of a snapshot to the answer about its other lines. */
 export async function withUndated(
   answer: IncidentsAnswer,
   snapshot: Snapshot,
-  diagnose: (standIn: Snapshot) => Promise<IncidentsAnswer>,
+  undated: UndatedLines,
+  found: IncidentsAnswer,
 ): Promise<IncidentsAnswer> {
-  const standIns = standInsOf(snapshot);
-  if (standIns.length === 0) return withoutFileTimes(answer);
-  // A stack trace is also read as console output, which is dated only by the file's modification time.
-  const isDatedByFile = ({ lines: [first] }: Problem): boolean =>
-    answer.span === undefined &&
-    first?.undated === true &&
-    standIns.some((entry) => entry.snapshot.find(first.uri));
-  const dated = answer.problems.filter((problem) => !isDatedByFile(problem));
-  const undated: Problem[] = [];
-  const notesOnLines: LineNote[] = [];
-  let clientNotes: readonly string[] | undefined;
-  const superseded = new Set<Incident>();
+  const uris = new Set(undated.logs.map(({ original }) => original.uri));
+  const all = await problemsIn(found, undated);
+  const dated = all.length > 0 ? withoutSymptoms(answer, all) : answer;
+  const earlier = [...dated.incidents, ...dated.problems];
+  const added = all.filter((problem) => isNewBeside(earlier, problem));
+  const extended = await withProblems(dated, added, snapshot);
+  const servers = Math.max(answer.servers, undated.snapshot.logs.length > 0 ? found.servers || 1 : 0);
+  // If the dates are only in an unrecognised format, the reason for rejecting the file says how to fix that.
+  const hasUnreadDates = snapshot.nonLogFiles.some((file) => file.hasUnreadDates);
+  const hasNoDates = !answer.span && answer.servers + earlier.length === 0 && servers > 0 && !hasUnreadDates;
   const isAlone = [...snapshot.logs, ...snapshot.otherLogs].every(
-    ({ recognition, quoted }) => recognition.standIn ?? quoted,
+    ({ uri, quoted }) => uris.has(uri) || quoted,
   );
-  let servers = 0;
-  for (const { standIn, snapshot: standInSnapshot } of standIns) {
-    const standInAnswer = await diagnose(standInSnapshot);
-    servers = Math.max(servers, standInSnapshot.logs.length);
-    // The notes of a harmless excerpt would deny what another one shows.
-    if (
-      standInSnapshot.logs.length === 0 &&
-      ((isAlone && undated.length === 0) || standInAnswer.problems.length > 0)
-    )
-      clientNotes = standInAnswer.notes;
-    // Lines without times cannot show that sessions expired at once.
-    const outages = standInAnswer.incidents.filter(({ kind }) => kind !== 'sessions-expired');
-    const all = [
-      ...(await Promise.all(outages.map((outage) => asProblem(outage, standInSnapshot)))),
-      ...standInAnswer.problems,
-    ];
-    if (all.length === 0)
-      notesOnLines.push(...(await lineNotes((await findIncidents(standInSnapshot)).cluster, isAlone)));
-    const ofUndatedLines = all
-      .filter(({ cause, lines }) => standIn.lines[(cause.at ?? lines[0])?.line ?? 0]?.isUndated)
-      .filter((problem, index, list) => list.findIndex(({ words }) => words === problem.words) === index)
-      .map((problem) => withoutTimes(problem, standIn));
-    const { added } = chooseProblems({ incidents: answer.incidents, problems: dated }, [ofUndatedLines]);
-    // Drop incidents that the stand-in does not confirm. The dated lines may show only the end of a failure
-    // whose cause is on a line without a date.
-    if (added.length > 0)
-      for (const incident of answer.incidents) {
-        const isFoundToo = standInAnswer.incidents.some(({ cause }) => cause.id === incident.cause.id);
-        if (!isFoundToo && incident.lines.every(({ uri }) => standInSnapshot.find(uri)))
-          superseded.add(incident);
-      }
-    undated.push(...added);
-  }
-  // If the dates are only in an unrecognised format, keep the reason for rejecting the file: it says how to
-  // fix that.
-  const hasDates =
-    snapshot.nonLogFiles.some(({ hasUnreadDates }) => hasUnreadDates) ||
-    standIns.every(
-      ({ standIn: { lines } }) => lines.filter(({ isUndated }) => isUndated).length < lines.length / 2,
-    );
-  const hasNoTimes = answer.span === undefined && answer.servers === 0 && servers > 0 && !hasDates;
-  // If a note of the stand-in and one of the original quote the same line, keep the stand-in's. It has more
-  // context, because it contains both the dated and the undated lines.
-  const isNew = (note: string): boolean => !notesOnLines.some(({ quote }) => quote && note.includes(quote));
-  const lineExplanations = notesOnLines.map(({ text }) => text);
-  return withoutFileTimes({
-    ...answer,
-    incidents: answer.incidents.filter((incident) => !superseded.has(incident)),
-    // Patterns refer to incidents by their number, which changes when one is removed.
-    ...(superseded.size > 0 && { patterns: [] }),
-    problems: [
-      ...undated,
-      ...answer.problems.filter((problem) => undated.length === 0 || dated.includes(problem)),
-    ],
-    servers: Math.max(answer.servers, servers),
-    unread: answer.unread.filter(({ uri }) => !undated.some(({ lines }) => lines[0]?.uri === uri)),
-    ...(clientNotes && answer.servers + answer.problems.length === 0 && { notes: [...clientNotes] }),
-    ...(answer.span &&
-      answer.incidents.length + dated.length + undated.length === 0 && {
-        notes: [
-          ...new Set([...(answer.omissions ?? []), ...lineExplanations, ...answer.notes.filter(isNew)]),
-        ],
-      }),
-    ...(hasNoTimes && {
-      unread: answer.unread.filter(({ uri }) => !standIns.some((entry) => entry.snapshot.find(uri))),
-      notes: [
-        ...(answer.omissions ?? []),
-        ...lineExplanations,
-        t('These lines have no dates, so outages and their durations are unknown.'),
-      ],
-    }),
-  });
+  const explanations = earlier.length + all.length > 0 ? [] : await explainLines(undated, isAlone);
+  let { notes } = extended;
+  if (hasNoDates) notes = [t('These lines have no dates, so outages and their durations are unknown.')];
+  else if (servers + answer.problems.length === 0 && (isAlone || added.length > 0)) ({ notes } = found);
+  return {
+    ...extended,
+    servers,
+    unread: answer.unread.filter(
+      ({ uri }) => !(hasNoDates && uris.has(uri)) && !added.some(({ lines }) => lines[0]?.uri === uri),
+    ),
+    notes: [...new Set([...(answer.omissions ?? []), ...explanations, ...notes])],
+  };
 }
 
-/**
- * Marks the problems in pasted console output as undated. Such output is dated by its file's modification
- * time, which a paste does not have.
- */
-function withoutFileTimes(answer: IncidentsAnswer): IncidentsAnswer {
+/** Returns one problem for each cause on each server. */
+async function problemsIn(
+  { incidents, problems }: IncidentsAnswer,
+  undated: UndatedLines,
+): Promise<Problem[]> {
+  // Lines without times cannot show that sessions expired at once.
+  const outages = incidents.filter(({ kind }) => kind !== 'sessions-expired');
+  const all = [...(await mapConcurrently(outages, 1, (outage) => asProblem(outage, undated))), ...problems];
+  const alike = Map.groupBy(all, ({ cause }) => [cause.id, ...cause.servers.map(({ node }) => node)].join());
+  return [...alike.values()].flatMap(([first]) => (first ? withoutTimes(first, undated) : []));
+}
+
+/** Drops what the rest of a log gave by itself: the exit after an undated error, or that error as console output. */
+function withoutSymptoms(answer: IncidentsAnswer, undated: readonly Problem[]): IncidentsAnswer {
+  const isFrom = (problems: readonly Problem[], { uri }: LineLocation): boolean =>
+    problems.some(({ lines }) => lines[0]?.uri === uri);
+  const faults = undated.filter(({ cause }) => !lacksRootCause(cause) && !isOfClients(cause));
+  const incidents = answer.incidents.filter(
+    ({ cause, lines }) => !isOnlyProcessEnd(cause) || !lines.every((line) => isFrom(faults, line)),
+  );
+  return {
+    ...answer,
+    incidents,
+    // Patterns refer to incidents by their number.
+    ...(incidents.length < answer.incidents.length && { patterns: [] }),
+    problems: answer.problems.filter(
+      ({ lines: [first] }) => answer.span ?? !(first?.undated && isFrom(undated, first)),
+    ),
+  };
+}
+
+async function explainLines({ snapshot }: UndatedLines, isAlone: boolean): Promise<string[]> {
+  const ensembles = await mapConcurrently(await snapshot.ensembles(), 1, (ensemble) =>
+    findIncidents(ensemble),
+  );
+  return (await mapConcurrently(ensembles, 1, ({ cluster }) => lineNotes(cluster, isAlone))).flat();
+}
+
+/** Marks the problems in pasted console output as undated. A paste has no modification time that could date them. */
+export function withoutFileTimes(answer: IncidentsAnswer): IncidentsAnswer {
   const isPasted = ({ lines: [first], undated }: Problem): boolean =>
     !undated && first?.undated === true && nameOfText(first.uri) !== undefined;
   if (answer.span || !answer.problems.some(isPasted)) return answer;
@@ -126,15 +99,11 @@ function withoutFileTimes(answer: IncidentsAnswer): IncidentsAnswer {
   return { ...answer, problems };
 }
 
-/**
- * Converts an incident to a problem that states only the cause, because duration and impact would come from
- * made-up times.
- */
-export async function asProblem(incident: Incident, snapshot: Snapshot): Promise<Problem> {
+/** Converts an incident to a problem that states only its cause. */
+async function asProblem(incident: Incident, { snapshot }: UndatedLines): Promise<Problem> {
   const { ensemble, from, to, cause, lines } = incident;
-  const loss = (await findIncidents(snapshot)).serverIncidents.find(
-    (found) => found.from === from && found.to === to,
-  );
+  const { serverIncidents } = await findIncidents(snapshot.forLog(lines[0]?.uri));
+  const loss = serverIncidents.find((other) => other.from === from && other.to === to);
   const main = loss && mainCauseOf(loss);
   const sentence = main
     ? t('{0} {1}.', capitalised(serverName(main.outage.server)), main.cause.verbPhrase.replace(/\.$/, ''))
@@ -144,10 +113,14 @@ export async function asProblem(incident: Incident, snapshot: Snapshot): Promise
   return { findingType: 'problem', ensemble, from, to, count: 1, cause, ...description, ...title, lines };
 }
 
-function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
-  const toOriginalLine = <Location extends LineLocation>(at: Location): Location => ({
+/** Takes the times from a problem, and points it at the lines that the user has. */
+function withoutTimes(problem: Problem, { logs, quotingFiles }: UndatedLines): Problem {
+  const logOf = ({ uri }: LineLocation): UndatedLines['logs'][number] | undefined =>
+    logs.find((log) => log.uri === uri);
+  const inOriginal = <Location extends LineLocation>(at: Location): Location => ({
     ...at,
-    line: lines[at.line]?.line ?? 0,
+    uri: logOf(at)?.original.uri ?? quotingFiles.get(at.uri) ?? at.uri,
+    line: logOf(at)?.lines[at.line]?.line ?? at.line,
   });
   const { at, knownBug, steps } = problem.cause;
   return {
@@ -155,14 +128,14 @@ function withoutTimes(problem: Problem, { lines }: StandIn): Problem {
     cause: {
       ...problem.cause,
       ...(steps && { steps: steps.map(withoutSinceDate) }),
-      ...(at && { at: toOriginalLine(at) }),
-      ...(knownBug && { knownBug: { ...knownBug, at: toOriginalLine(knownBug.at) } }),
+      ...(at && { at: inOriginal(at) }),
+      ...(knownBug && { knownBug: { ...knownBug, at: inOriginal(knownBug.at) } }),
     },
     lines: problem.lines.map(({ named, ...line }) => {
-      const originalText = lines[line.line]?.originalText;
+      const originalText = logOf(line)?.lines[line.line]?.originalText;
       // Quote the original line, not the text that was restored for parsing.
       const quote = originalText === undefined ? named !== undefined && { named } : { text: originalText };
-      return { ...toOriginalLine(line), ...quote, instant: 0, undated: true };
+      return { ...inOriginal(line), ...quote, instant: 0, undated: true };
     }),
   };
 }

@@ -208,7 +208,7 @@ const TIME_LAST: readonly DateStyle[] = [
   // Spark's 23/05/17 03:14:02, and the C locale's 05/17/23 03:14:02
   inAnyOrder(String.raw`(\d\d)/(\d\d)/(\d\d)`, ' ', ['ymd', 'mdy', 'dmy']),
   // 17.05.2023 03:14:02,118
-  style(String.raw`(\d\d)\.(\d\d)\.(\d{4})`, 'dmy', ',? '),
+  style(String.raw`(\d\d?)\.(\d\d?)\.(\d{4})`, 'dmy', ',? '),
   // 20230517 03:14:02.118, 2023.05.17 03:14:02
   style(String.raw`(20\d\d)\.?(\d\d)\.?(\d\d)`, 'ymd', '[T _-]'),
   AMBIGUOUS_ORDER,

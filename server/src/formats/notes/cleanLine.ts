@@ -5,10 +5,7 @@ import { isPrefix } from '../paste/prefix.ts';
 import { readLine } from '../paste/readLine.ts';
 
 /** The part of a pasted line that a program may have written. */
-export interface CleanLine extends PastedLine {
-  /** The file that a log viewer shows beside the line. */
-  readonly source?: string;
-}
+export type CleanLine = PastedLine;
 
 /** Matches a line that opens or closes a block of code in Markdown or Jira. */
 export const FENCE = /^[\s>]{0,40}(?:```|~~~|\{(?:noformat|code)\b)/;
@@ -31,7 +28,10 @@ export function withoutFrame(line: CleanLine): CleanLine {
   const end = RIGHT_BORDER.test(text.trimEnd()) ? text.trimEnd().length - 1 : text.search(CLOSING_TAGS);
   if (left === '' && end < 0) return line;
   const inner = slice(line, left.length, end < 0 ? undefined : text.slice(0, end).trimEnd().length);
-  return source ? { ...inner, source } : inner;
+  // The log is named after its folder, or else its file: `zk-1` for `[zk-1]/zookeeper.log`.
+  const parts = source?.match(/[\w.-]+/g) ?? [];
+  const host = parts.at(-2) ?? parts[0];
+  return source ? { ...inner, source, ...(host && { host }) } : inner;
 }
 
 /** Matches the start of a GC record, a tcpmon measurement or a line of glog, which have no level. */
@@ -49,7 +49,7 @@ export function isLogLine(text: string): boolean {
 
 /** Matches a sentence, a label such as `zk-2:`, or an image. */
 const PROSE =
-  /\p{Script=Han}|\p{Script=Hangul}|^!\[|^\*\*|^[\p{L}\d][^=\t{}]{0,1000}(?:[:?!]|[\p{L}\d)`]\.)$|(?:^| )(?:[\p{L}']{1,20},? ){7}/u;
+  /\p{Script=Han}|\p{Script=Hangul}|^!\[|^\*\*|^[\p{L}\d][^=\t{}]{0,1000}(?:(?<!:):|[?!]|[\p{L}\d)`]\.)$|(?:^| )(?:[\p{L}']{1,20},? ){7}/u;
 
 /** Whether a text reads as if a person wrote it. */
 export const isProse = (text: string): boolean =>

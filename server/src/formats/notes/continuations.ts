@@ -24,9 +24,6 @@ const LATER = /\b(?:then|later|after|afterwards|next|finally|followed)\b|后|接
 /** Fewer words are a label, which may be the name of a host. */
 const MIN_SENTENCE_WORDS = 4;
 
-const LEADER_LINE = /LearnerHandler|\bLeader[@:)]|- LEADING/;
-const FOLLOWER_LINE = /\b(?:Follower|Learner|Observer)[@:)]|- FOLLOWING/;
-
 /** Joins the excerpts that are parts of one log. */
 export function joinContinuations(excerpts: readonly Excerpt[], document: readonly string[]): Excerpt[] {
   const runs: Excerpt[][] = [];
@@ -50,7 +47,7 @@ function continues(above: Excerpt, below: Excerpt, document: readonly string[]):
   const ofServers = [above, below].filter(({ lines }) => lines.some(({ text }) => isServerHeader(text)));
   if (ofClients.length === 1 && ofServers.some((excerpt) => !ofClients.includes(excerpt))) return false;
   if (ofClients.length === 0 && gapMs > MAX_SERVER_GAP_MS) return false;
-  return !SERVER_WORD.test(comment) && !showsBothRoles([...above.lines, ...below.lines]);
+  return !SERVER_WORD.test(comment);
 }
 
 /** Returns the time from the end of one excerpt to the start of another. Infinity unless they write dates alike. */
@@ -76,7 +73,3 @@ function commentBetween(above: Excerpt, below: Excerpt, document: readonly strin
   const lead = document[first.line]?.slice(0, first.column) ?? '';
   return [...lines, lead].join('\n').trim();
 }
-
-/** A leader and its follower log the same event at nearly the same time. */
-const showsBothRoles = (lines: readonly CleanLine[]): boolean =>
-  [LEADER_LINE, FOLLOWER_LINE].every((role) => lines.some(({ text }) => role.test(text)));

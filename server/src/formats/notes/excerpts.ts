@@ -137,13 +137,7 @@ class ExcerptCollector {
 
   #end(): void {
     for (const [source, lines] of Map.groupBy(this.#lines, (line) => line.source))
-      this.#excerpts.push({ lines, host: source === undefined ? this.#host : hostOfFile(source) });
+      this.#excerpts.push({ lines, host: source === undefined ? this.#host : lines[0]?.host });
     this.#lines = [];
   }
-}
-
-/** Names a log after its folder, or else its file: `zk-1` for `[zk-1]/zookeeper.log`. */
-function hostOfFile(path: string): string | undefined {
-  const parts = path.match(/[\w.-]+/g) ?? [];
-  return parts.at(-2) ?? parts[0];
 }

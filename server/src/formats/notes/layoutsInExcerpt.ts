@@ -82,5 +82,5 @@ function recognise(lines: readonly string[]): Recognised[] {
     detectGenericLog(head) ??
     // A line or two are too few to show a layout.
     (lines.length <= MAX_STRAY_LINES ? detectAny({ ...head, isWhole: true }) : undefined);
-  return single && single.standIn === undefined ? [single] : [];
+  return single && single.undated === undefined ? [single] : [];
 }

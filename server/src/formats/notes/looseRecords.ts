@@ -6,7 +6,6 @@ import { recogniseAttachment } from '../../zookeeper/attachments.ts';
 import { errorCodeOf } from '../../zookeeper/exceptions/errorCodes.ts';
 import { reactionOn } from '../clients/programLines.ts';
 import { clientReader } from '../clients/reader.ts';
-import { myidOn } from '../detect.ts';
 import { knownMessageIn } from '../paste/messages.ts';
 import { suffixStart } from '../paste/prefix.ts';
 import { type ClassifiedLine, readLine } from '../paste/readLine.ts';
@@ -117,7 +116,7 @@ function recordsIn(excerpt: readonly TextLine[], isQuotation: (line: TextLine) =
       isQuotable: lines.every((own) => knownPart(own.text) === own.text),
       message: first.text.trim(),
       writer: header?.writer ?? (isInServer ? 'server' : client && 'client'),
-      myid: myidOn(text),
+      code: client?.code,
       hasUnknownError: client?.code ? !errorCodeOf(client.code) : client?.failure === 'unstated',
       known: header?.isKnown
         ? knownMessageIn(text.slice(0, end), text.slice(end))?.classified.row

@@ -2,9 +2,7 @@ import { only } from '../../log/lists.ts';
 import { clientReader } from '../clients/reader.ts';
 import { myidOn } from '../detect.ts';
 import { readLine } from '../paste/readLine.ts';
-import { zookeeper } from '../zookeeper/index.ts';
-import { hasClientLines, type QuotedLog } from './quotedLogs.ts';
-import { recordsOf } from './writers.ts';
+import { hasClientLines, isOfServer, type QuotedLog, recordsOf } from './quotedLogs.ts';
 
 /** A quoted log, and who wrote it. */
 export interface OwnedLog extends QuotedLog {
@@ -45,15 +43,18 @@ export function withOwners(byExcerpt: readonly (readonly QuotedLog[])[], isUnbro
   );
 }
 
-function writerOf({ recognition: { format, standIn }, lines }: QuotedLog): OwnedLog['writer'] {
-  if ((standIn?.recognition.format ?? format) === zookeeper) return isOnlyClient(lines) ? 'client' : 'server';
-  return format.isGeneric && (standIn ?? hasClientLines(lines)) ? 'client' : 'other';
+function writerOf({ recognition, lines }: QuotedLog): OwnedLog['writer'] {
+  if (isOfServer(recognition)) return isOnlyClient(lines) ? 'client' : 'server';
+  return recognition.format.isGeneric && (recognition.undated ?? hasClientLines(lines)) ? 'client' : 'other';
 }
 
 /** The command-line client logs in the layout of a server. */
 function isOnlyClient(lines: QuotedLog['lines']): boolean {
-  const headers = lines.map(({ text }) => readLine(text)).filter((line) => line.kind === 'header');
-  return headers.length > 0 && headers.every(({ header }) => header.writer === 'client');
+  const writers = lines.flatMap(({ text }) => {
+    const line = readLine(text);
+    return (line.kind === 'header' && line.header.writer) || [];
+  });
+  return writers.length > 0 && !writers.includes('server');
 }
 
 const firstLineOf = ({ lines }: QuotedLog): number => lines[0]?.line ?? 0;

@@ -2,18 +2,19 @@ import type { LogPart } from '../../log/format.ts';
 import { clientReader } from '../clients/reader.ts';
 import { detectAny, partsIn, type Recognised } from '../detect.ts';
 import { readLine } from '../paste/readLine.ts';
+import { type RecordStart, splitByWriter } from '../paste/writers.ts';
 import { zookeeper } from '../zookeeper/index.ts';
+import { hasServerSign } from '../zookeeper/serverSigns.ts';
 import type { CleanLine } from './cleanLine.ts';
 import type { Excerpt } from './excerpts.ts';
 import { createHeaderTest, type LinesOfLayout, splitByLayout } from './layoutsInExcerpt.ts';
-import { splitByWriter } from './writers.ts';
 
 /** The lines of an excerpt that one server, client or JVM wrote. */
 export interface QuotedLog {
   /** Undefined if neither a shell prompt nor a log collector names it. */
   readonly host: string | undefined;
   readonly lines: readonly CleanLine[];
-  /** Its stand-in counts the lines of this log, not those of the document. */
+  /** Its undated records count the lines of this log, not those of the document. */
   readonly recognition: Recognised;
   /** Set if reading its excerpt as a file gives the same log. */
   readonly isLikeFile?: true;
@@ -26,17 +27,44 @@ export function logsInExcerpt({ lines, host }: Excerpt): QuotedLog[] {
   const byLayout = layouts.every((layout) => isReadBy(whole, layout, layouts.length))
     ? whole.map((log): QuotedLog => ({ ...log, isLikeFile: true }))
     : layouts.flatMap((layout) => orElse(asFile(layout.lines, host), { ...layout, host }));
-  return byLayout.flatMap((log) => {
-    const writers = log.recognition.format === zookeeper ? splitByWriter(log) : [];
-    if (writers.length < 2) return log;
-    const { standIn: _standIn, ...recognition } = log.recognition;
-    // A prompt does not say which of several servers it belongs to.
-    const hasOneServer = new Set(writers.flatMap(({ myid }) => myid ?? [])).size < 2;
-    const ownHost = hasOneServer ? log.host : undefined;
-    return writers.flatMap((own) =>
-      orElse(asFile(own.lines, ownHost), { ...own, host: ownHost, recognition }),
-    );
+  return byLayout.flatMap(logsOfWriters);
+}
+
+export const isOfServer = ({ format, dialect, undated }: Recognised): boolean =>
+  format === zookeeper || (dialect.timeBase === 'none' && undated?.[0]?.recognition.format === zookeeper);
+
+/** Splits lines that were recognised as one log, if several processes wrote them. */
+function logsOfWriters(log: QuotedLog): QuotedLog[] {
+  const { undated: _undated, ...recognition } = log.recognition;
+  const isOfProgram = !isOfServer(log.recognition);
+  const mayHideServer = recognition.format.isGeneric && hasServerSign(log.lines.map(({ text }) => text));
+  // A program that embeds a server writes both kinds of lines.
+  if (isOfProgram ? !mayHideServer : recognition.dialect.clients) return [log];
+  const writers = splitByWriter(recordsOf(log), { isOfProgram, hasHost: log.host !== undefined });
+  if (writers.length < 2) return [log];
+  // A prompt does not say which of several servers it belongs to.
+  const host = new Set(writers.flatMap(({ server }) => server ?? [])).size < 2 ? log.host : undefined;
+  return writers.flatMap(({ records }) => {
+    const lines = records.flatMap((record) => record.lines);
+    return orElse(asFile(lines, host), { lines, host, recognition });
   });
+}
+
+/** Divides a log into records. Its layout may have missed the lines of a second writer. */
+export function recordsOf({ lines, recognition }: LinesOfLayout): (RecordStart & { lines: CleanLine[] })[] {
+  const finder = recognition.dialect.headerFinder();
+  const records: (RecordStart & { lines: CleanLine[] })[] = [];
+  for (const line of lines) {
+    const bytes = Buffer.from(line.text);
+    const stamp = finder.stampAt(bytes, 0, bytes.length);
+    const read = readLine(line.text);
+    const header = read.kind === 'header' ? read.header : undefined;
+    const last = records.at(-1);
+    if (last && Number.isNaN(stamp) && !(header?.hasPrefix && header.writer)) last.lines.push(line);
+    else
+      records.push({ text: line.text, stamp: Number.isFinite(stamp) ? stamp : NaN, header, lines: [line] });
+  }
+  return records;
 }
 
 const orElse = (logs: QuotedLog[], fallback: QuotedLog): QuotedLog[] => (logs.length > 0 ? logs : [fallback]);
@@ -73,10 +101,10 @@ function isReadBy(
 ): boolean {
   const isClient = hasClientLines(lines);
   if (recognition.format.isGeneric && !isClient) return logs.length > 0;
-  return logs.some(({ recognition: { format, dialect, standIn } }) => {
+  return logs.some(({ recognition: { format, dialect, undated } }) => {
     // A few lines of a client can look like a server's.
     const isSameKind = format.isGeneric ? isClient : format === recognition.format;
-    return isSameKind && (layoutCount === 1 || (standIn ?? createHeaderTest(dialect)(lines[0]?.text ?? '')));
+    return isSameKind && (layoutCount === 1 || (undated ?? createHeaderTest(dialect)(lines[0]?.text ?? '')));
   });
 }
 

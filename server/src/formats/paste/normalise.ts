@@ -1,4 +1,4 @@
-import type { StandIn } from '../../log/format.ts';
+import type { UndatedLine } from '../../log/format.ts';
 import { formatOffset } from '../../log/zone.ts';
 import { DAY_MS } from '../../protocol/units.ts';
 import type { NormalisedLine, LineNormaliser } from '../layouts/normalise.ts';
@@ -9,8 +9,8 @@ import { restoreLine } from './restoreLine.ts';
 
 // Converts a paste (a few copied log lines, possibly incomplete or wrapped) to ZooKeeper's default layout.
 
-/** The made-up day of records without a date. It is never shown. */
-const STAND_IN_DAY = Date.UTC(2000, 0, 2);
+/** The day on which the clock of records without a date begins. It is never shown. */
+const FIRST_DAY = Date.UTC(2000, 0, 2);
 
 /** Returns the timestamp of each record that has a date, and the UTC offset if all dates have one. */
 export function stampsOf({ records }: Paste): { stamps: (number | undefined)[]; offset: number | undefined } {
@@ -22,14 +22,11 @@ export function stampsOf({ records }: Paste): { stamps: (number | undefined)[]; 
   return { stamps, offset };
 }
 
-/**
- * Makes up timestamps for all records. They keep the order, and also the intervals if the lines have a time
- * of day.
- */
-export function standInStamps({ records }: Paste): number[] {
-  const first = records.findIndex(({ header }) => header.timeOfDay !== undefined);
-  let last = STAND_IN_DAY + (records[first]?.header.timeOfDay ?? 0) - Math.max(0, first) - 1;
-  return records.map(({ header: { timeOfDay } }) => {
+/** Numbers records without a date in their order, 1 ms apart. Those with a time of day keep their intervals. */
+export function orderingStamps(headers: readonly Pick<UndatedLine, 'timeOfDay'>[]): number[] {
+  const first = headers.findIndex(({ timeOfDay }) => timeOfDay !== undefined);
+  let last = FIRST_DAY + (headers[first]?.timeOfDay ?? 0) - Math.max(0, first) - 1;
+  return headers.map(({ timeOfDay }) => {
     if (timeOfDay === undefined) return ++last;
     last = timeOfDay + Math.round((last - timeOfDay) / DAY_MS) * DAY_MS;
     return last;
@@ -39,9 +36,11 @@ export function standInStamps({ records }: Paste): number[] {
 const dateText = (stamp: number): string =>
   new Date(stamp).toISOString().slice(0, 23).replace('T', ' ').replace('.', ',');
 
-function prefixOf({ header: { myid, level, thread, className } }: PastedRecord, stamp: number): string {
-  return `${dateText(stamp)}${myid === undefined ? '' : ` [myid:${myid}]`} - ${level} [${thread}:${className}@?] - `;
-}
+export const withStamp = (text: string, stamp: number | undefined): string =>
+  stamp === undefined ? text : dateText(stamp) + text;
+
+const prefixOf = ({ header: { myid, level, thread, className } }: PastedRecord): string =>
+  `${myid === undefined ? '' : ` [myid:${myid}]`} - ${level} [${thread}:${className}@?] - `;
 
 const messageOf = ({ first, missingStart, rest }: PastedRecord): string =>
   rest[0] === first ? missingStart : missingStart + first.text;
@@ -52,37 +51,24 @@ function asPrinted({ kind, text }: Pick<NumberedLine, 'kind' | 'text'>): string 
   return /^(?:at |\.\.\.)/.test(text) ? `\t${text}` : `\tat ${text}`;
 }
 
-/**
- * Rewrites the whole paste with made-up timestamps. A client's lines keep their prefix, which may name the
- * session.
- */
-export function standInText(paste: Paste): Pick<StandIn, 'text' | 'lines'> {
-  const stamps = standInStamps(paste);
-  const lines = paste.records.flatMap((record, index) => {
-    const { first, header, rest } = record;
-    const isHeaderless = rest[0] === first;
-    const pastedText = isHeaderless ? first.text : first.fullText;
-    const body = paste.writer === 'server' ? messageOf(record) : pastedText;
-    const isUndated = header.date === undefined;
-    const origin = {
+/** Rewrites a record that has no date. A client's line keeps its prefix, which may name the session. */
+export function undatedLinesOf(record: PastedRecord, writer: Paste['writer']): UndatedLine[] {
+  const { first, header, rest, missingStart } = record;
+  const pastedText = rest[0] === first ? first.text : first.fullText;
+  return [
+    {
       line: first.line,
-      isUndated,
-      ...(record.missingStart !== '' && { originalText: first.text }),
-    };
-    return [
-      { ...origin, text: prefixOf(record, stamps[index] ?? 0) + body },
-      ...rest.map((entry) => {
-        // If the copy starts at a "Caused by" line, that line becomes the record's exception.
-        const traceLine =
-          entry === first ? { ...entry, text: entry.text.replace(/^Caused by: /, '') } : entry;
-        return { line: entry.line, isUndated, text: asPrinted(traceLine) };
-      }),
-    ];
-  });
-  return {
-    text: lines.map(({ text }) => `${text}\n`).join(''),
-    lines: lines.map(({ text: _text, ...origin }) => origin),
-  };
+      text: prefixOf(record) + (writer === 'server' ? messageOf(record) : pastedText),
+      isHeader: true,
+      timeOfDay: header.timeOfDay,
+      ...(missingStart !== '' && { originalText: first.text }),
+    },
+    ...rest.map((entry) => ({
+      line: entry.line,
+      // If the copy starts at a "Caused by" line, that line becomes the record's exception.
+      text: asPrinted(entry === first ? { ...entry, text: entry.text.replace(/^Caused by: /, '') } : entry),
+    })),
+  ];
 }
 
 /** Maps a range at column `start` of the normalised line back to column `from` of the original line. */
@@ -104,7 +90,7 @@ function pieceOf(
 
 function normaliseHeader(record: PastedRecord, stamp: number, original: string): NormalisedLine {
   const { first, header, missingStart } = record;
-  const prefix = prefixOf(record, stamp);
+  const prefix = withStamp(prefixOf(record), stamp);
   const pieces = [pieceOf(original, first.start, prefix.length + missingStart.length, first.text.length)];
   if (header.date) {
     const date = pieceOf(original, header.date.start, 0, header.date.end - header.date.start);

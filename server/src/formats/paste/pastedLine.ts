@@ -15,6 +15,10 @@ export interface PastedLine extends Place {
   readonly continues?: true;
   /** Set if a person wrote it directly below a record, which it may seem to continue. */
   readonly isRemark?: true;
+  /** The file that a log viewer, or an answer of ours, shows beside the line. */
+  readonly source?: string;
+  /** The host or server that such an answer names. */
+  readonly host?: string;
 }
 
 export const placeIn = ({ line, column, placeOf }: PastedLine, index: number): Place =>

@@ -2,7 +2,7 @@ import type { Level } from '../../log/record.ts';
 import { clientReader } from '../clients/reader.ts';
 import type { ParsedDate } from '../layouts/dates.ts';
 import type { PartColumns } from '../layouts/layout.ts';
-import { classify } from '../zookeeper/classify.ts';
+import { type ClassifiedMessage, classify } from '../zookeeper/classify.ts';
 import { NO_CLASS } from '../zookeeper/header.ts';
 import { ownerOf } from '../zookeeper/lineOwner.ts';
 import { classByBeginning, isUnmistakable, knownMessageIn } from './messages.ts';
@@ -17,6 +17,9 @@ export interface PastedHeader {
   readonly myid: string | undefined;
   readonly thread: string;
   readonly className: string;
+  readonly message: string;
+  /** The id of its writer, if the message states it. */
+  readonly statedMyid?: string | undefined;
   /** False if the line has only a message. */
   readonly hasPrefix: boolean;
   readonly hasLevel: boolean;
@@ -94,12 +97,19 @@ function readHeaderLine(line: string): ClassifiedLine | undefined {
     myid,
     thread,
     className,
+    message,
+    statedMyid: classified && myidStatedBy(classified, message),
     hasPrefix: level !== undefined || timeOfDay !== undefined,
     hasLevel: level !== undefined,
     isKnown: classified !== undefined,
     writer,
   };
   return { kind: 'header', header, start: start ?? 0, text: message };
+}
+
+function myidStatedBy({ template, spans }: ClassifiedMessage, message: string): string | undefined {
+  const at = template.placeholders.findIndex(({ name }) => name === 'myid');
+  return at < 0 ? undefined : /^[1-9]\d*$/.exec(message.slice(spans[2 * at], spans[2 * at + 1]))?.[0];
 }
 
 /** ZooKeeper's classes with common names. They identify a server only together with one of its messages. */

@@ -95,9 +95,9 @@ function pasteOf(lines: readonly NumberedLine[]): Paste | undefined {
   // Do not count the output of a script or a sidecar, which has no level.
   const loggedCount = records.filter(({ header }) => header.hasLevel || header.writer).length;
   if (serverRecords > 0 && serverRecords >= loggedCount * MIN_SERVER_SHARE)
-    return { records, lines, writer: 'server' };
+    return { records: records.flatMap(splitOffTrace), lines, writer: 'server' };
   const isApplication = hasClient || records.some(isThrownInServer);
-  return isApplication ? { records, lines, writer: 'client' } : undefined;
+  return isApplication ? { records: records.flatMap(splitOffTrace), lines, writer: 'client' } : undefined;
 }
 
 function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
@@ -113,6 +113,18 @@ function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
   }
   const headerless = headerlessRecord(linesBeforeFirstRecord);
   return (headerless ? [headerless, ...records] : records).map(withEmbeddedServer);
+}
+
+/** Takes a second stack trace from a record, if another writer printed it. */
+function splitOffTrace(record: PastedRecord): PastedRecord[] {
+  const { header, rest } = record;
+  const start = rest.findIndex(
+    ({ kind, text }, at) =>
+      kind === 'exception' && rest[at - 1]?.kind === 'frame' && !/^(?:Caused by|Suppressed)/.test(text),
+  );
+  const below = start < 0 ? undefined : headerlessRecord(rest.slice(start));
+  if (!below?.header.writer || below.header.writer === header.writer) return [record];
+  return [{ ...record, rest: rest.slice(0, start) }, ...splitOffTrace(below)];
 }
 
 /** Marks an application's record as a server's if its exception comes from a server that it embeds. */
@@ -156,6 +168,7 @@ function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefi
     myid: undefined,
     thread: '',
     className: above?.className ?? NO_CLASS,
+    message: above?.message ?? '',
     hasPrefix: false,
     hasLevel: false,
     isKnown: above !== undefined,
@@ -164,7 +177,10 @@ function headerlessRecord(lines: readonly NumberedLine[]): PastedRecord | undefi
       (trace.find((text) => text.includes('.zookeeper.'))?.includes('.zookeeper.server.') &&
         readException(trace)?.actor !== 'client')
         ? 'server'
-        : undefined,
+        : clientIn(trace),
   };
   return { header, first, missingStart: above?.message ?? '', rest };
 }
+
+const clientIn = (trace: readonly string[]): 'client' | undefined =>
+  trace.some((text) => CLIENT_TRACE.test(text) || isKnownClientLine(text)) ? 'client' : undefined;

@@ -1,6 +1,6 @@
 import { t } from '#translate';
 import { cached } from '../../log/cached.ts';
-import type { Dialect, FileHead, StandIn } from '../../log/format.ts';
+import type { Dialect, FileHead, UndatedRecords } from '../../log/format.ts';
 import { UNDATED } from '../../log/instant.ts';
 import { weightOf } from '../../log/record.ts';
 import type { Token } from '../../log/token.ts';
@@ -16,9 +16,10 @@ import type { Recognised } from '../recognised.ts';
 import { genericLog } from '../timed/index.ts';
 import { serverDialect, zookeeper } from '../zookeeper/index.ts';
 import { hasServerSign } from '../zookeeper/serverSigns.ts';
-import { pasteNormaliser, stampsOf, standInStamps, standInText } from './normalise.ts';
+import { orderingStamps, pasteNormaliser, stampsOf, undatedLinesOf } from './normalise.ts';
 import { readLine } from './readLine.ts';
-import { isKnownClientLine, type Paste, readPaste } from './readPaste.ts';
+import { splitByWriter } from './writers.ts';
+import { isKnownClientLine, type Paste, type PastedRecord, readPaste } from './readPaste.ts';
 
 // The fallback for short texts that no layout fits: it finds known messages wherever they are on a line.
 
@@ -113,7 +114,7 @@ export function asServerPaste(head: FileHead, detected: Recognised | undefined):
         0,
       );
   const isBetter = !detected || score(dated) > score(detected);
-  return { ...(isBetter ? dated : detected), ...standInOf(paste) };
+  return { ...(isBetter ? dated : detected), ...undatedIn(paste) };
 }
 
 /**
@@ -130,14 +131,14 @@ export function asOtherPaste(head: FileHead, detected: Recognised | undefined): 
   if (!paste || (detected && paste.writer === 'server' && hasDates(paste))) return detected;
   const isDated = paste.records.some(({ header }) => header.date);
   if (paste.writer === 'server' || !(detected ?? isDated))
-    return { ...undatedPaste(paste, head), ...standInOf(paste) };
+    return { ...undatedPaste(paste, head), ...undatedIn(paste) };
   // Another program's log may have dates of a kind that only `detected` reads.
   if (detected && !isDated) return detected;
   const isBetter =
     !detected ||
     hasOnlyUnknownErrors(paste) ||
     paste.records.some((record) => isMissedHeader(record.first.line, record.header.date, head, detected));
-  return { ...(isBetter ? datedPaste(paste, head) : detected), ...standInOf(paste) };
+  return { ...(isBetter ? datedPaste(paste, head) : detected), ...undatedIn(paste) };
 }
 
 const hasOnlyUnknownErrors = ({ records, lines }: Paste): boolean =>
@@ -246,7 +247,7 @@ function hoverDialectOf(paste: Paste, lines: readonly string[]): Dialect {
   const dialect = normalisedDialect(
     serverDialect(DIALECT_NAME),
     DIALECT_NAME,
-    pasteNormaliser(paste, lines, standInStamps(paste)),
+    pasteNormaliser(paste, lines, orderingStamps(paste.records.map(({ header }) => header))),
   );
   if (paste.writer === 'client') return { ...dialect, tokens: clientTokens, ids: clientIdsOn };
   const withoutTimes = (token: Token): Token[] => {
@@ -274,18 +275,29 @@ function undatedPaste(paste: Paste, { lines }: FileHead): Recognised {
   });
 }
 
-/**
- * Creates a copy of the paste with made-up dates, so that the rules can read it. Empty if no record needs
- * one.
- */
-function standInOf(paste: Paste): { readonly standIn?: StandIn } {
-  const lacksDate = ({ header, rest }: Paste['records'][number]): boolean =>
-    !header.date && (header.writer !== undefined || rest.length > 0 || paste.writer === 'client');
-  if (!paste.records.some(lacksDate)) return {};
+/** Gives each record without a date to its writer. Empty if there is none. */
+function undatedIn(paste: Paste): { readonly undated?: readonly UndatedRecords[] } {
+  const isOfProgram = paste.writer === 'client';
+  const isLogged = ({ header, rest }: PastedRecord): boolean =>
+    isOfProgram || header.writer !== undefined || rest.some(({ kind }) => kind !== 'text');
+  const all = paste.records.filter(({ header }) => !header.date);
+  if (!all.some(isLogged)) return {};
+  // Among dated records, an unknown line without a date is the output of something else.
+  const undated = (all.length < paste.records.length ? all.filter(isLogged) : all).map((record) => ({
+    ...record,
+    text: record.first.fullText,
+    stamp: record.header.timeOfDay ?? NaN,
+  }));
   const dialect = serverDialect(DIALECT_NAME);
-  const recognition =
-    paste.writer === 'server'
-      ? { ...recognitionOf(dialect), format: zookeeper }
-      : recognitionOf(asClientDialect(dialect));
-  return { standIn: { ...standInText(paste), recognition } };
+  const recognitions = {
+    server: { ...recognitionOf(dialect), format: zookeeper },
+    client: recognitionOf(asClientDialect(dialect)),
+  };
+  return {
+    undated: splitByWriter(undated, { isOfProgram, hasHost: false }).map(({ kind, server, records }) => ({
+      myid: /^\d+$/.exec(server ?? '')?.[0],
+      recognition: recognitions[kind],
+      lines: records.flatMap((record) => undatedLinesOf(record, kind)),
+    })),
+  };
 }

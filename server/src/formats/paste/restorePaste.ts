@@ -4,6 +4,7 @@ import { FENCE, isLogLine, isProse } from '../notes/cleanLine.ts';
 import { isZooKeeperLine, mentionsZooKeeperLog } from '../notes/clientText.ts';
 import { promptOn } from '../notes/prompts.ts';
 import { withLineBreaks } from './lostLineBreaks.ts';
+import { withoutOwnColumns } from './ownOutput.ts';
 import { lineNumbersOf, type PastedLine, replace, slice } from './pastedLine.ts';
 import { withPlainCharacters } from './typography.ts';
 import { withoutWraps } from './wrappedLines.ts';
@@ -15,7 +16,7 @@ import { withoutWraps } from './wrappedLines.ts';
  */
 export function restorePaste(document: readonly string[], { isOneLog = false } = {}): PastedLine[] {
   const pasted = document.map((text, line): PastedLine => ({ line, column: 0, text }));
-  const plain = withoutMarkup(pasted.map(withPlainCharacters));
+  const plain = withoutMarkup((isOneLog ? pasted : withoutOwnColumns(pasted)).map(withPlainCharacters));
   const unwrapped = withoutWraps(withoutDoubleSpacing(plain));
   const lines = withWholeTraces(isOneLog ? unwrapped : unwrapped.flatMap(withLineBreaks));
   return withRemarks(lines, isOneLog).map((line) => {

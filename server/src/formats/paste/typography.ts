@@ -42,8 +42,12 @@ function halfWidth({ 0: mark, index, input }: RegExpExecArray): string {
   return includesSpace(mark, before, after) ? `${plain} ` : plain;
 }
 
+/** Matches the date of a log viewer, if the copy has lost the gap between its column and the line. */
+const GLUED_DATE = /^\d\d?[./]\d\d?[./]\d{4},? \d\d?:\d\d:\d\d(?: [AP]M)?(?=[\dA-Za-z[])/g;
+
 /** Restores dashes, quotation marks, entities and full-width punctuation, and removes colours and trailing spaces. */
-export function withPlainCharacters(line: PastedLine): PastedLine {
+export function withPlainCharacters(pasted: PastedLine): PastedLine {
+  const line = replace(pasted, GLUED_DATE, ([date]) => `${date} `);
   if (!mayBeAltered(line.text) && !line.text.includes('&')) return line;
   const restored = restoreLine(line.text);
   const placeOf: PastedLine['placeOf'] = (index) => placeIn(line, restored.columnOf(index));

@@ -76,7 +76,16 @@ export async function dateOtherLogs(
     ({ dialect }) => dialect.timeBase === 'local' || (dialect.dayOrders ?? dialect.zoneAbbreviation),
   );
   const serverSpans = needsServers ? await spansOfRotations(serverLogs) : [];
-  const settled = await settleDayOrders(others, serverSpans);
+  const isOpen = ({ dialect }: LogFile): boolean => (dialect.dayOrders?.length ?? 0) > 1;
+  // Without a server, any date that can be read in only one way shows the order.
+  const certain =
+    serverSpans.length === 0 && others.some(isOpen)
+      ? all.filter((log) => !isOpen(log) && hasFullDates(log))
+      : [];
+  const settled = await settleDayOrders(others, [
+    ...serverSpans,
+    ...(await spansOfRotations(withClocks(certain))),
+  ]);
   const ordered = others.map((log) => settled.get(log.uri)?.log ?? log);
   const localLogs = ordered.filter(({ dialect }) => dialect.timeBase === 'local');
   const references =

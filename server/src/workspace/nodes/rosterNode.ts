@@ -101,8 +101,11 @@ export function nodeOf(group: Group, index: FactIndex): RosterNode {
       ];
     }),
   );
-  const [name, ...aliases] = group.names;
   const logs = index.logsOf(group);
+  const quotedMyid = logs.find((log) => log.quotedMyid)?.quotedMyid;
+  // The made-up folder of such a log is no name for the user.
+  const hosts = group.names.filter((other) => other !== `myid-${quotedMyid}`);
+  const [name = quotedMyid && `server ${quotedMyid}`, ...aliases] = hosts;
   const label = logs.find(({ stated }) => stated?.isLabel)?.stated?.host;
   const hostName = host === undefined || isContainerId(host) ? (label ?? host) : host;
   const fallback = hostName ?? (myid === undefined ? t('the server') : `server ${myid}`);

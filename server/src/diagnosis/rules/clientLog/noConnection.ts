@@ -10,7 +10,7 @@ import { correctShortTimeout, shortTimeoutText } from '../../../advice/shortTime
 import type { Steps } from '../../../advice/step.ts';
 import type { Cluster } from '../../../facts/cluster.ts';
 import { asEvidence } from '../../../facts/evidence.ts';
-import type { Message } from '../../../facts/messages/messages.ts';
+import { type Message, messagesOf } from '../../../facts/messages/messages.ts';
 import { clientExcerptsOf } from '../../../facts/excerpts/excerptRecords.ts';
 import { containerOfClient } from '../../../facts/containers/otherContainers.ts';
 import { podOfClient } from '../../../facts/kubernetes/pods.ts';
@@ -82,7 +82,7 @@ export const clientNoConnection: Rule = {
     const problems: ProblemFinding[] = [];
     for (const client of clientsOf(cluster)) {
       const complaints = await findUnexplained(client, cluster);
-      const refusals = complaints.length > 0 ? ((await oversizedRequests(cluster))?.all ?? []) : [];
+      const refusals = complaints.length > 0 ? await refusalsIn(cluster) : [];
       const refused = complaints.filter(
         (some) => classify(some, client) === 'no-connection' && refusalBefore(some, refusals),
       );
@@ -111,13 +111,21 @@ async function findUnexplained(client: ClientLog, cluster: Cluster): Promise<Com
     .filter((some) => some.lines.length > 0 && !hasCause(some));
 }
 
+/** Finds the lines on which a server turned a client away, in time order. */
+async function refusalsIn(cluster: Cluster): Promise<Message[]> {
+  const atLimit = await Promise.all(
+    cluster.servers.map((server) => messagesOf(server, ['too-many-connections-of-client'])),
+  );
+  return [...((await oversizedRequests(cluster))?.all ?? []), ...atLimit.flat()].sort((a, b) => a.at - b.at);
+}
+
 /** Finds the line on which a server closed a connection just before some complaints began. */
 function refusalBefore({ from }: Span, refusals: readonly Message[]): Message | undefined {
   const next = refusals[firstIndexWhere(refusals, ({ at }) => at >= from - CLOCK_TOLERANCE_MS)];
   return next && next.at <= from ? next : undefined;
 }
 
-/** Reports the complaints that came just after a server disconnected some client over its request. */
+/** Reports the complaints that came just after a server turned some client away. */
 function describeRefused(
   refused: readonly Complaints[],
   refusals: readonly Message[],
@@ -126,15 +134,24 @@ function describeRefused(
   const refusal = refused[0] && refusalBefore(refused[0], refusals);
   if (!refusal) return [];
   const lines = refused.flatMap((some) => some.lines);
+  const isAtLimit = refusal.kind === 'too-many-connections-of-client';
   const problems = clientProblem(client, lines, t('the application reports a failure'), () => ({
     label: labelOf('no-connection'),
     sentences: [
       t('The client reported that it had no connection to ZooKeeper.'),
-      t('Just before, a server had disconnected a client whose request exceeded jute.maxbuffer.'),
+      isAtLimit
+        ? t('Just before, a server had refused a host that had reached maxClientCnxns.')
+        : t('Just before, a server had disconnected a client whose request exceeded jute.maxbuffer.'),
     ],
-    fix: () => t('Check whether this client sent that request. If so, make it send less at once.'),
+    fix: () =>
+      isAtLimit
+        ? t('Check whether this client runs on that host. If so, find what opens so many connections there.')
+        : t('Check whether this client sent that request. If so, make it send less at once.'),
   }));
-  const evidence = asEvidence(refusal, t('a request was too large'));
+  const evidence = asEvidence(
+    refusal,
+    isAtLimit ? t('a connection was refused') : t('a request was too large'),
+  );
   return problems.map((problem) => ({ ...problem, evidence: [...problem.evidence, evidence] }));
 }
 

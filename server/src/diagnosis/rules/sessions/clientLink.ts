@@ -33,6 +33,9 @@ export const clientLink: Rule = {
     const timeouts = later.filter(({ kind }) => kind === 'connect-timeout');
     if (loss?.kind !== 'read-timeout' || findCausingOutages(disruption, cluster).length > 0) return undefined;
     if (isOverLoopback(disruption)) return undefined;
+    // Servers that accept a connection and close it can be reached.
+    const closed = failedAttempts(disruption).filter(({ how }) => how === 'closed');
+    if (closed.length >= timeouts.length) return undefined;
     const onOtherServer = timeouts.find(({ server }) => server !== loss.server);
     const attempt = onOtherServer ?? timeouts[0];
     if (!attempt) return undefined;

@@ -2,8 +2,13 @@ import { t } from '#translate';
 import { findListener } from '../../../../advice/inspect.ts';
 import { restartIfStillOut } from '../../../../advice/restart.ts';
 import { settingName } from '../../../../advice/settings.ts';
+import type { Advice } from '../../../../advice/step.ts';
+import { asEvidence } from '../../../../facts/evidence.ts';
+import { recordsOfServer } from '../../../../facts/excerpts/excerptRecords.ts';
+import { serverName } from '../../../../facts/names.ts';
+import { serverSentence } from '../../../errorRule.ts';
 import { boundAddress, startErrors, fullText } from '../../../../facts/peers/joinLog.ts';
-import type { Rule } from '../../../rule.ts';
+import type { ExcerptRule } from '../../../excerptRule.ts';
 import { configEvidence, failedStartFields } from '../findingParts.ts';
 
 /**
@@ -13,7 +18,7 @@ import { configEvidence, failedStartFields } from '../findingParts.ts';
 const IN_USE =
   /Address already in use|Only one usage of each socket address|Failed to bind to (?:\S+$|\S{0,20}0\.0\.0\.0:\d{4}(?![^]*(?:denied|forbidden)))/;
 
-export const portInUse: Rule = {
+export const portInUse: ExcerptRule = {
   id: 'bind-address/port-in-use',
   kind: 'crashed',
   blocksJoining: true,
@@ -68,10 +73,7 @@ export const portInUse: Rule = {
       verbPhraseForAll: () => t('could not listen on a port that was in use'),
       fix: (deployment, servers) => [
         isAdmin
-          ? t(
-              'Set {0} to a free port, or set admin.enableServer=false.',
-              settingName(deployment, servers, 'admin.serverPort'),
-            )
+          ? moveAdminServer(deployment, servers)
           : findListener(
               t(
                 'Find the process that uses {0}. If it is this ZooKeeper, already running, leave it alone and skip any restart. Otherwise move that program to another port, or stop it.',
@@ -84,4 +86,34 @@ export const portInUse: Rule = {
       ],
     };
   },
+  // A member of an ensemble only warns, and goes on without its AdminServer.
+  async inExcerpt(server, cluster) {
+    const warning = (await recordsOfServer(server, cluster)).findLast(
+      ({ message, causes = [] }) =>
+        message.startsWith('Problem starting AdminServer') && IN_USE.test(causes.join('\n')),
+    );
+    const port = /\bport (\d{1,5})/.exec(String(warning?.fields['exception']))?.[1];
+    if (!warning || port === undefined) return undefined;
+    const phrase = t('could not start its AdminServer, because {0} was in use', t('port {0}', port));
+    return {
+      certainty: 'proven',
+      servers: [server],
+      from: warning.at,
+      to: warning.at,
+      count: 1,
+      label: t('Port in use'),
+      sentences: [
+        serverSentence(serverName(server), phrase),
+        t('Clients and the ensemble are not affected.'),
+      ],
+      fix: (deployment) => moveAdminServer(deployment, [server]),
+      evidence: [asEvidence(warning, t('Port in use'))],
+    };
+  },
 };
+
+const moveAdminServer: Advice = (deployment, servers) =>
+  t(
+    'Set {0} to a free port, or set admin.enableServer=false.',
+    settingName(deployment, servers, 'admin.serverPort'),
+  );

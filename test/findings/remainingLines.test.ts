@@ -57,7 +57,7 @@ const FINDINGS: readonly (readonly [text: string, answer: RegExp])[] = [
   ],
 ];
 
-describe('the last pass over a short input', () => {
+describe('the remaining lines of a short input', () => {
   it('finds failures, states and error codes in the words of any program', async () => {
     for (const [text, answer] of FINDINGS)
       for (const form of [text, fenced(text)]) assert.match(await explained(form), answer, form);
