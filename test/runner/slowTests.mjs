@@ -97,6 +97,7 @@ export const SLOW_TESTS = [
   'recordings/repeatedLines.test.ts',
   'recordings/rotatedCaptures.test.ts',
   'recordings/sentences.test.ts',
+  'recordings/writers.test.ts',
   'share/share.test.ts',
   'recordings/sharedZips.test.ts',
   'recordings/statesAlone.test.ts',
