@@ -61,6 +61,9 @@ function withIndent(lines: readonly PastedLine[], block: MarkdownBlock): CleanLi
   });
 }
 
+/** Matches an indent before a record, or the prompt of zkCli, after which its threads go on logging. */
+const BEFORE_DATE = /^(?:\s{1,80}|\[zk: \S{1,400} \d{1,9}\] )(?=\[?\d{4}-\d\d-\d\d)/;
+
 class ExcerptCollector {
   hasProse = false;
   readonly #excerpts: Excerpt[] = [];
@@ -112,7 +115,7 @@ class ExcerptCollector {
   #add(line: CleanLine): void {
     if (line.isRemark) return;
     if (this.#takePrompt(line.text) || (line.text.trim() === '' && this.#lines.length === 0)) return;
-    const indent = /^\s{1,80}(?=\[?\d{4}-\d\d-\d\d)/.exec(line.text)?.[0].length;
+    const indent = BEFORE_DATE.exec(line.text)?.[0].length;
     this.#lines.push(indent ? slice(line, indent) : line);
   }
 
