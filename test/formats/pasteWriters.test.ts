@@ -83,6 +83,18 @@ describe('the writers of a paste', () => {
   });
 });
 
+it("reads an application's lines that a mail has wrapped", async () => {
+  const start = (time: string): string =>
+    `2026-03-02 ${time},100 INFO org.apache.hadoop.ha.ActiveStandbyElector:`;
+  const text = [
+    `${start('10:00:01')} Session disconnected.`,
+    'Entering neutral mode...',
+    `${start('10:00:03')} Session expired. Entering`,
+    'neutral mode and rejoining...',
+  ];
+  assert.match(await run(['incidents', '-'], text.join('\n')), /^1 problem/);
+});
+
 describe('the rules', () => {
   const undated = (text: string): string => text.replaceAll(/^\S+ (?=\[myid)/gm, '');
   const other = FOLLOWER.replaceAll('myid=1', 'myid=2');

@@ -1,5 +1,6 @@
 import { detectAny } from '../detect.ts';
-import { inPlace, type PastedLine } from '../paste/pastedLine.ts';
+import { restoredLog } from '../paste/restorePaste.ts';
+import { documentLinesOf, inPlace, type PastedLine } from '../paste/pastedLine.ts';
 import type { CleanLine } from './cleanLine.ts';
 import { joinContinuations } from './continuations.ts';
 import { divideText } from './excerpts.ts';
@@ -33,15 +34,22 @@ export async function quotationsIn(lines: readonly string[]): Promise<Quotations
     logs: logs.some(isSupported) ? logs : [],
     fenced,
     hasProse,
-    isOneLog: isUnbroken && fenced.length === 0 && isReadAsFile(restored, logs),
+    isOneLog: isUnbroken && fenced.length === 0 && isReadAsFile(lines, restored, logs),
   };
 }
 
-function isReadAsFile(restored: readonly PastedLine[], logs: readonly QuotedLog[]): boolean {
+function isReadAsFile(
+  document: readonly string[],
+  restored: readonly PastedLine[],
+  logs: readonly QuotedLog[],
+): boolean {
   const texts = new Map(restored.map(({ line, text }) => [line, text.trim()]));
   const isUnchanged = ({ line, text, source, isJoined }: CleanLine): boolean =>
     source === undefined && !isJoined && text.trim() === texts.get(line);
   if (logs.length === 0 || !logs.every((log) => log.isLikeFile && log.lines.every(isUnchanged))) return false;
+  // A file is restored only if ZooKeeper's own lines show the need.
+  const isWrapped = logs.some(({ lines }) => lines.some((line) => documentLinesOf(line).length > 1));
+  if (isWrapped && !restoredLog(document)) return false;
   const file = detectAny({ name: '', lines: inPlace(restored).split('\n'), isWhole: true });
   return logs.some(({ recognition }) => recognition.format === file?.format);
 }

@@ -118,9 +118,10 @@ function recordsOf(lines: readonly NumberedLine[]): PastedRecord[] {
 /** Takes a second stack trace from a record, if another writer printed it. */
 function splitOffTrace(record: PastedRecord): PastedRecord[] {
   const { header, rest } = record;
+  const frame = rest.findIndex(({ kind }) => kind === 'frame');
   const start = rest.findIndex(
     ({ kind, text }, at) =>
-      kind === 'exception' && rest[at - 1]?.kind === 'frame' && !/^(?:Caused by|Suppressed)/.test(text),
+      kind === 'exception' && frame >= 0 && at > frame && !/^(?:Caused by|Suppressed)/.test(text),
   );
   const below = start < 0 ? undefined : headerlessRecord(rest.slice(start));
   if (!below?.header.writer || below.header.writer === header.writer) return [record];
