@@ -1,8 +1,7 @@
 import nodePath, { dirname, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { fileOf } from '../files/partAt.ts';
-import { parseBundleUri } from '../protocol/documentUris.ts';
-import { nameOfText } from './pastedText.ts';
+import { nameOfText, parseBundleUri } from '../protocol/documentUris.ts';
 
 /** Names files by their path relative to the common ancestor of all readable folders. */
 export class FileNames {

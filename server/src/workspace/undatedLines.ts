@@ -3,8 +3,8 @@ import { inPlace } from '../files/excerpts/notesLog.ts';
 import type { Unusable } from '../files/logFile.ts';
 import { cachedAsync } from '../log/cached.ts';
 import type { TextLine } from '../log/looseRecord.ts';
+import { uriOfText } from '../protocol/documentUris.ts';
 import { textSource } from '../reading/source/byteSource.ts';
-import { uriOfText } from './pastedText.ts';
 import { shortInputsOf } from './shortInputs.ts';
 import { Snapshot } from './snapshot.ts';
 

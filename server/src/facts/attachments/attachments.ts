@@ -9,9 +9,9 @@ import { type LogFile, readingProblem } from '../../files/logFile.ts';
 import { cached } from '../../log/cached.ts';
 import type { Instant } from '../../log/instant.ts';
 import { only } from '../../log/lists.ts';
+import { nameOfText } from '../../protocol/documentUris.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
-import { nameOfText } from '../../workspace/pastedText.ts';
 import type { Cluster, Server } from '../cluster.ts';
 import type { Evidence } from '../evidence.ts';
 

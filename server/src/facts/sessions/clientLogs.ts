@@ -1,7 +1,7 @@
 import { type Thrown, thrownIn } from '../../zookeeper/exceptions/readException.ts';
 import { cached } from '../../log/cached.ts';
+import { nameOfText } from '../../protocol/documentUris.ts';
 import type { ClientLog, ClientNotice } from '../../workspace/clients/clientLog.ts';
-import { nameOfText } from '../../workspace/pastedText.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Cluster } from '../cluster.ts';
 

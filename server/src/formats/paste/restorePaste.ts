@@ -55,7 +55,7 @@ const LOGGED_STARTS = [
   // A syslog
   /^[A-Z][a-z]{2} [ \d]\d \d\d:\d\d:\d\d /,
   // A GC log
-  /^(?:\[?\d+[.,]\d{3}(?:: \[|s\])|(?:Java HotSpot\(TM\)|OpenJDK) 64-Bit Server VM \(|Memory: \d+k page|CommandLine flags: -)/,
+  /^(?:\[\d+[mn]s\]\[|\[?\d+[.,]\d{3}(?:: \[|s\])|(?:Java HotSpot\(TM\)|OpenJDK) 64-Bit Server VM \(|Memory: \d+k page|CommandLine flags: -)/,
 ];
 
 const isLoggedLine = (text: string): boolean =>
