@@ -43,6 +43,13 @@ describe('the writers of a paste', () => {
   for (const [name, text, servers] of [
     ['a leader above a follower', LEADER + FOLLOWER, '? ? 1'],
     ['a follower above a leader', FOLLOWER + LEADER, '1 ? ?'],
+    [
+      'a restart above the lines of another server',
+      line('01,000', 'INFO', peer(2, 'QuorumPeer'), 'LOOKING') +
+        line('10,000', 'INFO', 'main:QuorumPeerConfig', 'Reading configuration from: zoo.cfg') +
+        FOLLOWER,
+      '2 ? 1',
+    ],
     ['a fence', `\`\`\`\n${LEADER}${FOLLOWER}\`\`\`\n`, '? ? 1'],
     ['one prompt', `[root@zk-3 ~]$ grep -v INFO zookeeper.log\n${LEADER}${FOLLOWER}`, '? ? 1'],
     [

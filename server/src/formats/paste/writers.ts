@@ -129,14 +129,17 @@ function namesIn(run: readonly Signs[], witnesses: readonly Signs[], hasHost: bo
   const stated = ids.filter((id) => id !== undefined);
   const count = new Set(stated).size;
   const alternates = stated.filter((id, at) => id !== stated[at - 1]).length > count;
-  // A server may have been restarted with another myid.
+  // A server may have been restarted with another myid, which its main thread then logs first.
   const start = run.findLastIndex(({ text }) => text.includes('Reading configuration from: '));
   const sides = [ids.slice(0, start), ids.slice(start)].map((side) => new Set(side.filter(Boolean)));
-  if (count === 2 && start > 0 && sides.every(({ size }) => size === 1)) return run.map(() => stated[0]);
+  const isFromStart = run.slice(start).find(({ myid }) => myid)?.header?.thread === 'main';
+  if (count === 2 && start > 0 && isFromStart && sides.every(({ size }) => size === 1))
+    return run.map(() => stated[0]);
   const hasClash = run.some((record) => clashesOf(record, witnesses).length > 0);
   const { above, below } = neighboursIn(run, ids);
   // From its election or start on, the only server of a paste is followed through its roles.
-  const isOnlyServer = witnesses.every(({ myid }) => myid === undefined || myid === stated[0]);
+  const isOnlyServer =
+    witnesses.length <= run.length && witnesses.every(({ myid }) => myid === undefined || myid === stated[0]);
   const election = isOnlyServer
     ? run.findIndex(({ isRoleChange, role, myid }) => isRoleChange && (myid ?? !role))
     : -1;
