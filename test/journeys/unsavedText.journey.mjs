@@ -28,6 +28,21 @@ const SECOND_PASTE =
     'fsync-ing the write ahead log in SyncThread:1 took 4200ms which will adversely effect operation latency.File size is 67108880 bytes. See the ZooKeeper troubleshooting guide',
   ) + expiry(6, '0x400021d7c6d0003');
 
+const HANDLER = 'LearnerHandler-/10.0.0.1:40100:LearnerHandler@719';
+const peer = (myid, name) =>
+  `QuorumPeer[myid=${myid}](plain=10.0.0.${myid}:2181)(secure=disabled):${name}@128`;
+/** A leader's lines above its follower's, with an empty `myid` field. */
+const TWO_WRITERS = [
+  record(1, 'INFO', peer(3, 'Leader'), 'LEADING - LEADER ELECTION TOOK - 210 MS'),
+  record(2, 'ERROR', HANDLER, 'Unexpected exception causing shutdown while sock still open'),
+  'java.net.SocketTimeoutException: Read timed out\n',
+  record(2, 'WARN', HANDLER, '******* GOODBYE /10.0.0.1:40100 ********'),
+  record(3, 'WARN', peer(1, 'Follower'), 'Exception when following the leader'),
+  'java.io.EOFException\n',
+]
+  .join('')
+  .replaceAll('[myid:1]', '[myid:]');
+
 export default async (open) => {
   const folder = createLogFolder();
   try {
@@ -36,6 +51,7 @@ export default async (open) => {
     const first = await pasteTwice(workbench);
     assert.deepEqual(await pasteTwice(workbench), first);
     assert.doesNotMatch(first.join('\n'), /2×|:[6-9]\b(?!\d)/);
+    await pasteTwoWriters(workbench);
 
     for (const server of ['zk-4', 'zk-5']) {
       const log = path.join(server, 'zookeeper.log');
@@ -70,6 +86,27 @@ async function pasteTwice(workbench) {
   await workbench.runCommand('View: Revert and Close Editor');
   await workbench.page.locator('.tab').waitFor({ state: 'hidden' });
   return items.map(({ label, description }) => `${label} ${description}`);
+}
+
+async function pasteTwoWriters(workbench) {
+  await workbench.runCommand('File: New Untitled Text File');
+  await eventually(workbench.activeTab, (tab) => tab?.name.includes('Untitled-1'), 'the new file');
+  await paste(workbench, TWO_WRITERS);
+  await workbench.waitForLanguageMode('ZooKeeper Log');
+  await assertEventually(async () => {
+    assert.match((await workbench.drawnLine(2)) ?? '', /^server 3 +10:00:02,000 .*Unexpected exception/);
+    assert.match((await workbench.drawnLine(5)) ?? '', /^server 1 +10:00:03,000 .*Exception when/);
+  });
+  await workbench.goToLine(5);
+  await workbench.press('Control+Alt+k');
+  const items = await workbench.waitForFinding(/Server 1/);
+  await workbench.screenshot('two-writers');
+  const rows = items.map(({ label, description }) => `${label} ${description}`).join('\n');
+  assert.match(rows, /server 3.*Untitled-1:2\b/is);
+  assert.doesNotMatch(rows, /untitled:|myid-/);
+  await workbench.press('Escape');
+  await workbench.runCommand('View: Revert and Close Editor');
+  await workbench.page.locator('.tab').waitFor({ state: 'hidden' });
 }
 
 async function marksEditedLog(workbench) {
