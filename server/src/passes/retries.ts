@@ -1,4 +1,5 @@
 import type { ClientEventKind, DatedClientLine } from '../log/clientEvent.ts';
+import { USUAL_DISORDER_MS } from '../log/tolerances.ts';
 import { MINUTE_MS } from '../protocol/units.ts';
 
 // A client without a connection tries its servers in turn, for as long as it runs. Each change in how it fails
@@ -11,8 +12,6 @@ const MAX_ABSENCE_MS = 5 * MINUTE_MS;
 /** A longer silence ends a run. In a log that shows only failures, a short one may hide a connection. */
 const MAX_SILENCE_MS = MINUTE_MS;
 const MAX_SILENCE_AFTER_FAILURE_MS = 5_000;
-/** Threads write their records this far out of order. */
-const MAX_DISORDER_MS = 1_000;
 
 /**
  * - `start` and `failure` make up an attempt.
@@ -175,7 +174,7 @@ function follows(previous: DatedClientLine, { kind, stamp, ms = 0 }: DatedClient
   const areFailures = ROLES[previous.kind] === 'failure' && ROLES[kind] === 'failure';
   const silenceMs = stamp - previous.stamp;
   return (
-    silenceMs >= -MAX_DISORDER_MS &&
+    silenceMs >= -USUAL_DISORDER_MS &&
     silenceMs - ms <= (areFailures ? MAX_SILENCE_AFTER_FAILURE_MS : MAX_SILENCE_MS)
   );
 }

@@ -9,7 +9,7 @@ interface Loss {
   readonly closedAt: number;
 }
 
-const ZONE_STEP_MS = HOUR_MS / 2;
+const HALF_HOUR_MS = HOUR_MS / 2;
 const MAX_ZONES_APART_MS = 26 * HOUR_MS;
 /** One pair may fit by chance. */
 const MIN_PAIRS = 2;
@@ -28,7 +28,7 @@ export function pairsAcrossTimeZones<End extends Loss>(
   const pairs = onLeaders.flatMap((onLeader) =>
     onLearners.flatMap((onLearner) => {
       const apartMs = onLearner.closedAt - onLeader.closedAt;
-      const shiftMs = Math.round(apartMs / ZONE_STEP_MS) * ZONE_STEP_MS;
+      const shiftMs = Math.round(apartMs / HALF_HOUR_MS) * HALF_HOUR_MS;
       const isSameLearner = onLeader.learner !== undefined && onLeader.learner === onLearner.learner;
       const fits =
         Math.abs(apartMs - shiftMs) <= CLOCK_TOLERANCE_MS && Math.abs(shiftMs) <= MAX_ZONES_APART_MS;

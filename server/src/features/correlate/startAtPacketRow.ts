@@ -13,7 +13,7 @@ import { instant } from '../../log/instant.ts';
 import { only } from '../../log/lists.ts';
 import { offsetMinutes } from '../../log/zone.ts';
 import type { CorrelateParams } from '../../protocol/correlation.ts';
-import { MINUTE_MS, SECOND_MS } from '../../protocol/units.ts';
+import { SECOND_MS, ZONE_STEP_MS } from '../../protocol/units.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { instantOf, type PacketRow, readPacketRow } from './packetRow.ts';
@@ -41,9 +41,6 @@ export async function startAtPacketRow(
   }
   return undefined;
 }
-
-/** Every time zone is a multiple of this from UTC. */
-const ZONE_STEP_MS = 15 * MINUTE_MS;
 
 /** Finds the packet with the row's number. The captures of both ends may have one of that connection there. */
 async function startInCapture(row: PacketRow, cluster: Cluster): Promise<CorrelationStart | undefined> {

@@ -7,7 +7,7 @@ import { searchLog } from '../../files/searchLog.ts';
 import { plainText } from '../../log/copiedText.ts';
 import type { LogRecord } from '../../log/record.ts';
 import type { NotedLine } from '../../protocol/notes.ts';
-import { MINUTE_MS } from '../../protocol/units.ts';
+import { ZONE_STEP_MS } from '../../protocol/units.ts';
 import { blocksWhere } from '../../reading/indexing/findBlocks.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
@@ -165,9 +165,6 @@ async function linkedLine(dated: DatedLog, entry: FoundEntry): Promise<Candidate
     (times.length > 0 ? hasTime(text, times) : fitsLabel(await recordOnLine(dated.log, line), label, dated));
   return isAtTime ? [{ line, text }] : [];
 }
-
-/** Time zones differ by multiples of this. */
-const ZONE_STEP_MS = 15 * MINUTE_MS;
 
 /** Whether a record has the time in a link's label, in any time zone, with or without a clock's correction. */
 function fitsLabel(record: LogRecord | undefined, label: string, dated: DatedLog): boolean {

@@ -48,7 +48,7 @@ function entryOn(text: string, line: number): Entry | undefined {
 }
 
 /** The journal's entries from different transports are out of order by less than this. */
-const MAX_DISORDER_MS = 10_000;
+const MAX_TRANSPORT_DELAY_MS = 10_000;
 
 /** Splits the entries of one host where its uptime begins again. Each list is oldest first. */
 function bootsOf(entries: readonly Entry[]): Entry[][] {
@@ -56,7 +56,7 @@ function bootsOf(entries: readonly Entry[]): Entry[][] {
   const boots: Entry[][] = [];
   let previousMs = Infinity;
   for (const entry of backwardSteps.length * 2 >= entries.length ? entries.toReversed() : entries) {
-    if (entry.uptimeMs < previousMs - MAX_DISORDER_MS) boots.push([]);
+    if (entry.uptimeMs < previousMs - MAX_TRANSPORT_DELAY_MS) boots.push([]);
     boots.at(-1)?.push(entry);
     previousMs = entry.uptimeMs;
   }
