@@ -10,7 +10,10 @@ interface Step {
 }
 
 const root = new URL('../../', import.meta.url);
-const { contributes } = JSON.parse(fs.readFileSync(new URL('package.json', root), 'utf8')) as {
+const { activationEvents, contributes } = JSON.parse(
+  fs.readFileSync(new URL('package.json', root), 'utf8'),
+) as {
+  activationEvents: string[];
   contributes: {
     commands: { command: string }[];
     views: Record<string, { id: string }[]>;
@@ -25,6 +28,7 @@ describe('the walkthrough', () => {
   const steps = contributes.walkthroughs.flatMap((walkthrough) => walkthrough.steps);
   const ownCommands = new Set([
     ...contributes.commands.map(({ command }) => command),
+    ...activationEvents.flatMap((event) => /^onCommand:(.+)/.exec(event)?.[1] ?? []),
     ...Object.values(contributes.views).flatMap((views) => views.map(({ id }) => `${id}.focus`)),
   ]);
 
