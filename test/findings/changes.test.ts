@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { changeFiguresText } from '../../server/src/output/changeFigures.ts';
 import type { Change } from '../../server/src/protocol/incidents.ts';
-import { diagnose, follows, runs, serverLog, starts } from '../support/diagnosis.ts';
+import { diagnose, follows, leads, runs, serverLog, starts } from '../support/diagnosis.ts';
+import { LogFolder } from '../support/logFolder.ts';
 import { timeAt, dropsOut, logsWith, notesWithCommand } from '../support/recurringDropouts.ts';
+import { runCli } from '../support/terminal.ts';
 
 const EARLIER_DROPOUTS = [400, 1_100, 1_500, 2_300, 2_900, 3_400];
 const notes = notesWithCommand(3_600, 'Pinned the interrupts', 'systemctl restart irqbalance');
@@ -81,7 +84,47 @@ describe('a change that the notes record', () => {
 
   it('is listed even if it comes after the last log line', async () => {
     const change = await changeWith([], 3_480);
-    assert.deepEqual([change?.verdict, change?.verdictWords], ['unknown', '']);
+    assert.deepEqual(
+      [change?.verdict, change?.verdictWords],
+      ['unknown', 'No verdict: the logs end 2 min before it. Add later logs.'],
+    );
+    assert.equal(
+      change && changeFiguresText(change),
+      'Before → after: dropouts 6 → ?, expired sessions 0 → ?, logs 58 min → none.',
+    );
+  });
+
+  it('has its numbers and a reason, even without a verdict', async () => {
+    const expiry = (seconds: number, id: number): string =>
+      `${timeAt(seconds)} INFO ZooKeeperServer: Expiring session 0x30000000000000${id}, timeout of 4000ms exceeded`;
+    const pause = (seconds: number, ms: number): string =>
+      `${timeAt(seconds)} WARN JvmPauseMonitor: Detected pause in JVM or host machine (eg GC): pause of approximately ${ms} ms, total pause: info level: 1, warn level: 0`;
+    const lines = [
+      expiry(900, 1),
+      pause(1_000, 1_500),
+      expiry(3_599, 2),
+      expiry(3_601, 3),
+      pause(4_000, 1_200),
+      pause(4_100, 1_300),
+    ];
+    const files = {
+      ...logsWith([dropsOut(400)], 7_200),
+      'zk-3/zookeeper.log': serverLog(
+        3,
+        starts('10:00:00'),
+        leads('10:00:02'),
+        ...lines,
+        runs(timeAt(7_200)),
+      ),
+      'notes.md': notes,
+    };
+    const { out } = await runCli(['incidents', '.', '--zone', 'UTC', '--all'], {
+      cwd: new LogFolder(files).path,
+    });
+    assert.equal(
+      /No verdict.*/.exec(out)?.[0],
+      'No verdict: no fault repeats in these logs. Before → after: dropouts 1 → 0, expired sessions 2 → 1, pauses of 1 s or more 1 → 2, logs 60 min → 60 min.',
+    );
   });
 
   it('is not judged a success from log excerpts', async () => {
@@ -93,7 +136,11 @@ describe('a change that the notes record', () => {
       `${timeAt(30_000)} WARN NIOServerCnxn: Unexpected exception`,
     );
     const { changes } = await diagnose({ 'zk-1/grep.log': log, 'notes.md': notes });
-    assert.deepEqual([changes?.[0]?.verdict, changes?.[0]?.verdictWords], ['unknown', '']);
+    assert.deepEqual(
+      [changes?.[0]?.verdict, changes?.[0]?.verdictWords],
+      ['unknown', 'No verdict: excerpts cannot show that it stopped. Add the whole server logs.'],
+    );
+    assert.deepEqual(changes?.[0]?.figures?.after, { dropouts: 0, dropoutsAtLeast: true });
   });
 });
 

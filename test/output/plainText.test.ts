@@ -47,7 +47,7 @@ describe('the plain text of a hover', () => {
     const touches = explainTouches([{ session: 0x2001776d0d90000n, timeoutMs: 4_000 }]);
     assert.match(
       markdownAsText(touches),
-      /^Session · myid · .*\n0x2001776d0d90000 · 2 · uptime .* · 0 · 4000 ms · /m,
+      /^Session · myid · .*\n0x2001776d0d90000 · 2 · uptime .* · 0 · 4000 ms$/m,
     );
   });
 });

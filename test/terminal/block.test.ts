@@ -49,9 +49,12 @@ describe('the block of a network fault', () => {
       assert.ok(lineCount <= MAX_LINES_OF_ONE_FINDING, out);
       assert.match(
         out,
-        /^#1 {2}13:03:40 {2}Server 12 \(leader\) was cut off.*\n +Impact +Server 12 is still/m,
+        /^#1 {2}13:03:40 {2}Server 12 \(hci-33-23, leader\) was cut off.*\n +Impact +Server 12 is still/m,
       );
-      assert.match(out, /Evidence +13:03:41 {2}server 12 → server 11: lost[^]*What to do +1\. Ping/);
+      assert.match(
+        out,
+        /Evidence +13:03:41 {2}server 12 → server 11 \(hci-33-21\): lost[^]*What to do +1\. Ping/,
+      );
       const all = await piped(folder, '--all');
       for (const cut of [/Started metad/, /win 62 retransmission/, /became the leader/, /kazoo/]) {
         assert.doesNotMatch(out, cut);
@@ -68,7 +71,10 @@ describe('the block of a network fault', () => {
     inCase('five-hosts/rack-uplink', async (folder) => {
       const { out, lineCount } = await onScreen(folder);
       assert.ok(lineCount <= MAX_LINES_OF_ONE_FINDING, out);
-      assert.match(out, /^#1 .* Servers 3 and 5 were cut off from servers 6, 11 and 12\.$/m);
+      assert.match(
+        out,
+        /^#1 .* Servers 3 \(hci-31-56\) and 5 \(hci-31-57\) were cut off from servers 6, 11 and 12\.$/m,
+      );
       assert.doesNotMatch(out, /Before|vmagent/);
     }));
 
@@ -86,7 +92,7 @@ describe('the block of a network fault', () => {
     inCase('five-hosts/cron-firewall', async (folder) =>
       assert.match(
         await piped(folder),
-        /^#1–3 {2}Server 11 dropped out 3 times[^]*Before +Each time: .*fw-sync[^]*1\. Check what .*fw-sync[^]*2\. Check the firewall/m,
+        /^#1–3 {2}Server 11 \(hci-33-21\) dropped out 3 times[^]*Before +Each time: .*fw-sync[^]*1\. Check what .*fw-sync[^]*2\. Check the firewall/m,
       ),
     ));
 });

@@ -12,20 +12,18 @@ describe('log-lens nodes', { concurrency: 2 }, () => {
   it('prints a section for each server', async () => {
     const { code, out, err } = await runCli(['nodes', '.', '--zone', '+08:00'], { cwd: folder.path });
     assert.deepEqual([code, err], [0, '']);
-    assert.deepEqual(out.split('\n').slice(0, 25), [
+    assert.deepEqual(out.split('\n').slice(0, 23), [
       'Leaders',
       '  2023-10-24 10:30:00.000 +08:00  No leader yet           5.3 s  the servers were starting  node8/log/zookeeper.log:7',
       '  2023-10-24 10:30:05.300 +08:00  Leader: server 9   2 min 55 s  epoch 273 · servers: 1 to 2 available, 1 without logs · until the logs end  node9/zookeeper.log:8',
       '',
       '2 · server 2 · 10.255.0.97',
       '  myid       2',
-      '  addresses  10.255.0.97',
       '  quorum     10.255.0.97:2888  (node8/conf/zoo.cfg:6)',
       '  logs       no line of ZooKeeper found',
       '',
       '8 · node8 · 10.255.0.141 · looking at the end of its log, previously follower',
       '  myid       8  (node8/log/zookeeper.log:2)',
-      '  addresses  10.255.0.141',
       '  client     10.255.0.141:2181  (node8/log/zookeeper.log:7)',
       '  quorum     10.255.0.141:2888  (node8/conf/zoo.cfg:7)',
       '  versions   ZooKeeper 3.8.0-5a02a05, JDK 17.0.15  (node8/log/zookeeper.log:4)',

@@ -49,6 +49,9 @@ describe('--at', () => {
   it('accepts the line of a Kubernetes report', async () => {
     const folder = join(import.meta.dirname, '../../samples/recorded/kubernetes');
     const [place = ''] = /pods\.json:\d+/.exec((await runCli(['incidents', folder])).out) ?? [];
-    assert.match((await runCli(['correlate', folder, '--at', place])).out, /Server 3 \(leader\) was killed/);
+    assert.match(
+      (await runCli(['correlate', folder, '--at', place])).out,
+      /Server 3 \(solr-solrcloud-zookeeper-2, leader\) was killed/,
+    );
   });
 });

@@ -129,6 +129,7 @@ function paintHeader(
   for (const text of absenceTexts(chart, lanes, viewport.view, highlighted !== undefined))
     entries.push([text]);
   if (chart.leftOut.length > 0) entries.splice(1, 0, [t('too large: {0}', chart.leftOut.join(t(', ')))]);
+  if (chart.remark) entries.unshift([chart.remark]);
   if (chart.percentRead !== undefined) entries.unshift([t('reading… {0}%', chart.percentRead)]);
   useFont(brush, 'strong');
   const title = chartName(chart);

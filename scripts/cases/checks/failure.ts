@@ -22,13 +22,23 @@ export function* matchPatterns(
   { mustSay = [], mustNotSay = [] }: Patterns,
   flags = 'i',
 ): Generator<Failure, void> {
+  const forms = [text, withoutHosts(text)];
+  const matchOf = (pattern: string): string | undefined =>
+    forms.map((form) => new RegExp(pattern, flags).exec(form)?.[0]).find((match) => match !== undefined);
   for (const pattern of mustNotSay) {
-    const match = new RegExp(pattern, flags).exec(text);
-    if (match) yield wrong(`says "${unwrapped(match[0]).slice(0, 200)}"`);
+    const match = matchOf(pattern);
+    if (match !== undefined) yield wrong(`says "${unwrapped(match).slice(0, 200)}"`);
   }
   for (const pattern of mustSay)
-    if (!new RegExp(pattern, flags).test(text)) yield incomplete(`does not say /${pattern}/`);
+    if (matchOf(pattern) === undefined) yield incomplete(`does not say /${pattern}/`);
 }
+
+const HOST_OF_SERVER =
+  /(?<=\b(?:servers?|and) \d{1,9}) \((?!(?:leader|follower|observer|probably|possibly)\))[\w.-]{1,40}(?:, (\w{1,8}))?\)/gi;
+
+/** A pattern names a server by its number, and holds whether or not the answer adds its host there. */
+const withoutHosts = (text: string): string =>
+  text.replace(HOST_OF_SERVER, (_, role?: string) => (role ? ` (${role})` : ''));
 
 export const matchesAny = (patterns: readonly string[], text = ''): boolean =>
   patterns.some((pattern) => new RegExp(pattern).test(text));

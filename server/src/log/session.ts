@@ -50,6 +50,8 @@ export interface SessionsOnLine {
   readonly step?: SessionStepKind;
   /** The negotiated timeout in milliseconds, if the line has it. */
   readonly timeoutMs?: number;
+  /** The address of the client, without its port, if the line has it. */
+  readonly address?: string;
   readonly mark?: TenureMark;
 }
 

@@ -12,6 +12,7 @@ import { isUnknownCause } from '../protocol/causeTraits.ts';
 import { timeOfFinding } from '../protocol/findingOrder.ts';
 import type { Change, IncidentsAnswer, ListedFinding } from '../protocol/incidents.ts';
 import type { Entry, LabelledField, OutputBlock, Quote } from './blocks.ts';
+import { changeFiguresText } from './changeFigures.ts';
 import { commonDay } from './countTable.ts';
 import { findingBlock, type Numbering, shortBlock, shortestBlock } from './findingBlock.ts';
 import type { Findings } from './findings.ts';
@@ -173,7 +174,7 @@ function compactBlocks(findings: Findings, style: OutputStyle): OutputBlock[] {
     ...textField(t('Went on after'), [...new Set(useless)].join(' · ')),
     ...listField(
       t('Changes'),
-      others.map(({ title }) => title),
+      others.map((change) => [change.title, changeFiguresText(change)].filter(Boolean).join(' · ')),
     ),
     ...(isLongAnswer(findings) && !findings.fromExcerpts ? extentFields(findings, style) : []),
   ];
@@ -191,5 +192,7 @@ const changeQuote = (change: Change & Pick<DisplayLine, 'decoded'>, style: Outpu
   text: [change.heading, change.command?.text ?? change.words].filter(Boolean).join(': '),
   isDecoded: change.decoded,
   time: style.dateTime(change.instant),
-  note: [change.command?.host, change.logged, change.verdictWords].filter(Boolean).join(' · '),
+  note: [change.command?.host, change.logged, paragraph([change.verdictWords, changeFiguresText(change)])]
+    .filter(Boolean)
+    .join(' · '),
 });

@@ -24,10 +24,16 @@ function isOfNormalStart({ id, from, to, ensemble }: LogLineCount, all: readonly
   return starts !== undefined && from >= starts.from && to <= starts.from + START_SPREAD_MS;
 }
 
-/** Lays out the counted lines. Counts of excerpts mean nothing, and a normal start alone is no trouble. */
+/** Lays out the counted lines. Counts of excerpts mean nothing, and a first start is no trouble. */
 export function logLineBlocks(findings: Findings, style: OutputStyle): OutputBlock[] {
-  const { logLines = [], fromExcerpts, fromShortInput, ensembles } = findings;
-  if (fromExcerpts || fromShortInput || logLines.every((row) => isOfNormalStart(row, logLines))) return [];
+  const { logLines: all = [], fromExcerpts, fromShortInput, ensembles } = findings;
+  if (fromExcerpts || fromShortInput || all.every((row) => isOfNormalStart(row, all))) return [];
+  const isRestart = ({ id, count, from, to, ensemble }: LogLineCount): boolean =>
+    id === START_ATTEMPTS &&
+    (to - from > START_SPREAD_MS ||
+      count > (ensembles.find(({ name }) => name === ensemble)?.servers.length ?? 0));
+  // After a restart, the peers that could not be reached may be of that time.
+  const logLines = all.some(isRestart) ? all : all.filter((row) => !isOfNormalStart(row, all));
   const time = columnTime(findings, style);
   const countOf = ({ count, atLeast }: LogLineCount): string => `${atLeast ? '≥ ' : ''}${count}`;
   const hasWriters =

@@ -38,7 +38,8 @@ function renderBlock(block: OutputBlock, level: number): string[] {
   if ('text' in block) return [sentence(block.text)];
   if ('code' in block) return [inlineCode(block.code)];
   if ('list' in block) return [block.list.map((text) => `- ${sentence(text)}`).join('\n')];
-  return [renderTable('quotes' in block ? quoteTable(block.quotes) : block)];
+  if ('quotes' in block) return [renderTable(quoteTable(block.quotes))];
+  return [renderTable(block), ...(block.footer ? [sentence(block.footer)] : [])];
 }
 
 const renderEntry = (entry: Entry, level: number): string[] => [

@@ -28,11 +28,13 @@ export interface SessionInLog {
   readonly lines: number;
   readonly first: DatedLine;
   readonly last: DatedLine;
+  /** The first address that a line gives for its client. */
+  readonly address: string | undefined;
   /** In file order. */
   readonly steps: readonly DatedStep[];
 }
 
-/** All sessions that one log mentions. It takes 40 bytes per session and 30 per step. */
+/** All sessions that one log mentions. It takes 44 bytes per session and 30 per step. */
 export interface SessionTable {
   readonly ids: SessionIds;
   readonly marks: readonly DatedMark[];
@@ -99,6 +101,9 @@ export interface SessionColumns extends Pick<SessionTable, 'marks' | 'isTruncate
   readonly first: LineColumns;
   readonly last: LineColumns;
   readonly steps: StepColumns;
+  /** The different addresses of clients, and for each session the number of its own, from 1. */
+  readonly addresses: readonly string[];
+  readonly addressNumbers: Uint32Array;
 }
 
 /** Creates a table from the columns that the pass returns. */
@@ -112,8 +117,13 @@ class ColumnarSessionTable implements SessionTable {
   readonly #first: LineColumns;
   readonly #last: LineColumns;
   readonly #steps: StepColumns;
+  readonly #addresses: readonly string[];
+  readonly #addressNumbers: Uint32Array;
 
-  constructor({ ids, hashes, marks, isTruncated, counts, first, last, steps }: SessionColumns) {
+  constructor(columns: SessionColumns) {
+    const { ids, hashes, marks, isTruncated, counts, first, last, steps } = columns;
+    this.#addresses = columns.addresses;
+    this.#addressNumbers = columns.addressNumbers;
     this.ids = SessionIds.from(ids, hashes);
     [this.marks, this.isTruncated] = [marks, isTruncated];
     [this.#counts, this.#first, this.#last, this.#steps] = [counts, first, last, steps];
@@ -142,6 +152,7 @@ class ColumnarSessionTable implements SessionTable {
       lines: this.#counts[index] ?? 0,
       first: lineAt(this.#first, index),
       last: lineAt(this.#last, index),
+      address: this.#addresses[(this.#addressNumbers[index] ?? 0) - 1],
       steps,
     };
   }

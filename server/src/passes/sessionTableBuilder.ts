@@ -42,11 +42,14 @@ export class SessionTableBuilder {
     byteOffset: float64Column(),
     stamp: float64Column(),
   };
+  /** The number of each address, from 1, and that of each session's. */
+  #addresses = new Map<string, number>();
+  readonly #addressNumbers = uint32Column();
   readonly #marks: DatedMark[] = [];
   #stepCount = 0;
   #isTruncated = false;
 
-  add({ ids, step, timeoutMs, mark }: SessionsOnLine, at: DatedLine): void {
+  add({ ids, step, timeoutMs, address, mark }: SessionsOnLine, at: DatedLine): void {
     if (mark && this.#marks.push({ ...at, mark }) > MAX_MARKS) {
       this.#marks.splice(0, MAX_MARKS / 2);
       this.#isTruncated = true;
@@ -60,6 +63,7 @@ export class SessionTableBuilder {
       const row = this.#rowOf(id, at);
       this.#lineCounts.set(row, this.#lineCounts.get(row) + 1);
       this.#setLine(this.#last, row, at);
+      if (address !== undefined && this.#addressNumbers.get(row) === 0) this.#setAddress(row, address);
       if (step !== undefined) this.#addStep(row, step, timeoutMs, at);
     }
   }
@@ -70,8 +74,16 @@ export class SessionTableBuilder {
     const row = this.#rows.size;
     this.#rows.set(id, row);
     this.#lineCounts.set(row, 0);
+    this.#addressNumbers.set(row, 0);
     this.#setLine(this.#first, row, at);
     return row;
+  }
+
+  #setAddress(row: number, address: string): void {
+    const known = this.#addresses.get(address);
+    // A copy, because a part of a string keeps its whole line in memory.
+    if (known === undefined) this.#addresses.set(Buffer.from(address).toString(), this.#addresses.size + 1);
+    this.#addressNumbers.set(row, known ?? this.#addresses.size);
   }
 
   #addStep(row: number, kind: SessionStepKind, timeoutMs: number | undefined, at: DatedLine): void {
@@ -87,6 +99,8 @@ export class SessionTableBuilder {
     this.#isTruncated = true;
     const rowColumns = [this.#lineCounts, ...Object.values(this.#first), ...Object.values(this.#last)];
     const newRows = new Uint32Array(this.#rows.size);
+    const addresses = [...this.#addresses.keys()];
+    this.#addresses = new Map();
     let rows = 0;
     for (const [id, row] of this.#rows) {
       if (this.#last.line.get(row) <= line) {
@@ -94,6 +108,9 @@ export class SessionTableBuilder {
         continue;
       }
       for (const column of rowColumns) column.set(rows, column.get(row));
+      const address = addresses[this.#addressNumbers.get(row) - 1];
+      if (address === undefined) this.#addressNumbers.set(rows, 0);
+      else this.#setAddress(rows, address);
       this.#rows.set(id, rows);
       newRows[row] = rows++;
     }
@@ -173,6 +190,8 @@ export class SessionTableBuilder {
       first,
       last,
       steps,
+      addresses: [...this.#addresses.keys()],
+      addressNumbers: this.#addressNumbers.select(rows),
     };
   }
 }

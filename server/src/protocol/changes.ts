@@ -18,10 +18,25 @@ export interface Change extends LineLocation {
   after: number;
   /** Its effect on the most frequent recurrence, up to the next change. */
   verdict: Verdict;
-  /** The verdict with its figures: `No effect: 3 in 4 min before, 4 in 5 min after.` */
+  /** The verdict with its figures, `No effect: 3 in 4 min before, 4 in 5 min after.`, or what is missing for one. */
   verdictWords: string;
   /** How long the logs continue after it, up to the next change. */
   observedAfterMs: number;
+  /** What happened since the previous change, and up to the next one. Only the first step of a change has them. */
+  figures?: { before: PeriodFigures; after: PeriodFigures };
+}
+
+/** What happened on all servers between two changes. A count is absent if no log would show it. */
+export interface PeriodFigures {
+  /** How much of that time the server logs cover. Absent for excerpts. */
+  coveredMs?: number;
+  /** Planned restarts do not count. */
+  dropouts?: number;
+  dropoutsAtLeast?: true;
+  expiredSessions?: number;
+  expiredSessionsAtLeast?: true;
+  /** Those of 1 s or more, in GC logs or by the pause monitor. */
+  longPauses?: number;
 }
 
 /** The effect of a change on a recurring fault. */

@@ -34,6 +34,8 @@ export interface Chart {
   name: string;
   /** Present for a message that the user chose. */
   template?: string;
+  /** For such a message: who changed its rate, and by how much. */
+  remark?: string;
   unit: string;
   /** True if each value is an amount per second, so that several seconds add up. */
   isSum: boolean;

@@ -166,7 +166,7 @@ export function layOutCorrelation(
     .slice(0, MAX_OPEN_LOGS);
   const logRows = logs.map((log) => ({
     ...logRow(log, nameOf(log), () => false),
-    ...(isOnlyRoutine(log) && !log.remark && { status: routineText(log) }),
+    ...(isOnlyRoutine(log) && !log.remark && { status: routineText(log, answer) }),
   }));
   for (const { uri, line, status } of [...servers, ...logRows])
     if (!status) shown.add(lineKey(uri, line?.line));

@@ -28,6 +28,7 @@ export type * from './ensembleChoice.ts';
 export * from './nodes.ts';
 export type * from './records.ts';
 export type * from './report.ts';
+export * from './serverLoad.ts';
 export type * from './share.ts';
 export type * from './session.ts';
 export type * from './slice.ts';

@@ -37,8 +37,18 @@ export function isOnlyRoutine(log: LogHits): boolean {
   return !isWarningOrError(nearest?.level);
 }
 
-export const routineText = ({ more }: LogHits): string =>
-  more === 0 ? t('only routine') : t('the nearest lines are routine');
+/** Says that a log has only routine messages at the pivot. In a flood, their number is not routine. */
+export function routineText({ uri, more }: LogHits, { pivot, before }: Correlation): string {
+  const isInFlood = before?.rows.some(
+    ({ flood }) =>
+      flood &&
+      flood.from <= pivot.instant + (pivot.resolutionMs ?? 0) &&
+      pivot.instant <= flood.to &&
+      flood.logs.some((log) => log.uri === uri),
+  );
+  if (isInFlood) return t('many more lines than usual');
+  return more === 0 ? t('only routine') : t('the nearest lines are routine');
+}
 
 const listedAbove = (): Pick<LogRow, 'status' | 'isListed'> => ({
   status: t('listed above'),
@@ -65,11 +75,8 @@ export function logRow(log: LogHits, name: string, isShown: IsShown): LogRow {
  * Chooses the log that stands for a server: its own, or else one of its host with an error. The pivot's server has no
  * row if it has nothing but the pivot.
  */
-export function serverRow(
-  server: ServerLogs,
-  { keyLines }: Correlation,
-  isShown: IsShown,
-): ServerRow | undefined {
+export function serverRow(server: ServerLogs, answer: Correlation, isShown: IsShown): ServerRow | undefined {
+  const { keyLines } = answer;
   const { main, logs } = server;
   const rowOf = (log: LogHits): ServerRow => ({ ...server, log, uri: log.uri, line: lineOfLog(log) });
   if (main?.marked?.isOtherEnd) return rowOf(main);
@@ -86,5 +93,5 @@ export function serverRow(
   if (best || !main) return best;
   if (!hasLine(main)) return { ...rowOf(main), status: main.explanation };
   const isListed = isNotable(main) || main.hits.some((hit) => isShown(main.uri, hit));
-  return { ...rowOf(main), ...(isListed ? listedAbove() : { status: routineText(main) }) };
+  return { ...rowOf(main), ...(isListed ? listedAbove() : { status: routineText(main, answer) }) };
 }

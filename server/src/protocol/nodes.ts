@@ -2,6 +2,7 @@ import type { PauseStatistics } from './pauseStatistics.ts';
 import type { ClusterHistory } from './cluster.ts';
 import type { LogTimeZone } from './correlation.ts';
 import type { RecordLocation } from './recordLocation.ts';
+import type { ServerLoad } from './serverLoad.ts';
 import type { UnreadFile } from './unread.ts';
 
 /** Asks which servers there are. */
@@ -76,6 +77,8 @@ export interface Node {
   syncLimit?: number;
   /** Of all pauses in its GC logs. Only the terminal's answer has it. */
   gcPauses?: PauseStatistics;
+  /** Absent if no answer to `srvr` or `mntr` was collected. */
+  load?: ServerLoad;
   roles: NodeRole[];
   /** Its role when its logs end. Absent if unknown. */
   last?: LastRole;

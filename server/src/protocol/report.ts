@@ -13,6 +13,7 @@ import type {
 } from './incidents.ts';
 import type { LogLineCount } from './logLines.ts';
 import type { NotedLine, NotesLead, NotesParams } from './notes.ts';
+import type { ServerLoad } from './serverLoad.ts';
 import type { ClientLane } from './session.ts';
 import type { RoleSpan } from './timeline.ts';
 import type { UnreadFile } from './unread.ts';
@@ -71,6 +72,8 @@ export interface Report {
   lead?: NotesLead;
   /** The lines that the user's notes quote. Absent if there are none. */
   noted?: NotedLine[];
+  /** The hosts whose names say more than their servers' numbers. */
+  hosts?: { myid: number; host: string }[];
   /** What is unusual before and during the findings. Absent if the logs are too large to compare unasked. */
   unusual?: Unusual;
   /** When writes were certainly impossible. Of several ensembles, see each of the `sections`. */
@@ -109,6 +112,8 @@ export interface ReportedServer extends ServerName {
   address?: string;
   /** Present for the writer of an excerpt that names no server. It may be any of the others. */
   anonymous?: true;
+  /** As collected, whatever period the report has. */
+  load?: ServerLoad;
   /** Its roles in time order, clipped to the period. */
   roles: RoleSpan[];
   /** Its pauses and freezes. */

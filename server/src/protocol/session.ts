@@ -1,3 +1,4 @@
+import { t } from '#translate';
 import type { AffectedClient, IncidentCause, IncidentLine, LineLocation } from './incidents.ts';
 import type { UnreadFile } from './unread.ts';
 import type { Description } from './statements.ts';
@@ -142,10 +143,20 @@ export interface SessionsParams {
   query?: string;
   /** The maximum number of sessions. Default: 1,000. */
   limit?: number;
+  /** Keeps the sessions that the logs mention in this time, or both before and after it. */
+  from?: number;
+  to?: number;
 }
 
 /** The sessions that the logs mention. */
 export interface SessionsAnswer {
+  /** The number of listed sessions that are first mentioned in the requested time. */
+  newSessions: number;
+  /** How many of those have no known client. */
+  unknownClientSessions: number;
+  /** How many clients are known to have one of those, and the ten that have most. */
+  clientCount: number;
+  busiestClients: BusyClient[];
   /** In the order of their ids. */
   sessions: ListedSession[];
   /** The number of matching sessions beyond the limit. */
@@ -161,10 +172,19 @@ export interface SessionsAnswer {
   pending: string[];
 }
 
+export interface BusyClient {
+  address?: string;
+  /** The applications whose logs have its sessions. At most three. */
+  names: string[];
+  sessions: number;
+}
+
 export interface ListedSession {
   id: string;
   /** The name of the application whose log has this session. */
   client?: string;
+  /** The address of its client, if a server logged it. */
+  address?: string;
   /** The low 8 bits of the id of the server that created it. */
   myid: number;
   /** As in {@link SessionInLogs}. */
@@ -174,6 +194,11 @@ export interface ListedSession {
   first?: SessionLocation;
   last?: SessionLocation;
 }
+
+export const noClientAddressText = (): string =>
+  t(
+    'These logs do not show which clients open the sessions. ZooKeeper 3.5.5 and later log that only at DEBUG. Send cons to the servers, add the logs of the clients, or set the logger org.apache.zookeeper.server.ZooKeeperServer to DEBUG.',
+  );
 
 /** A client on the timeline. */
 export interface ClientLane {

@@ -11,6 +11,19 @@ export interface Trouble {
   nodes: string[];
 }
 
+/** The records of a message while it came much more often than usual. The row's `count` is their number. */
+export interface UnusualFlood {
+  /** The first and the last of them. */
+  from: number;
+  to: number;
+  /** The files that have them. */
+  logs: { uri: string }[];
+  /** The address, user, session or path that has most of the excess, and its records. A known client stands for its sessions. */
+  most?: { kind: 'address' | 'user' | 'session' | 'path'; value: string; count: number };
+  /** If none has: how many different ones there are. */
+  among?: { kind: 'address' | 'user' | 'session' | 'path'; count: number; atLeast?: true };
+}
+
 /** One message, event or change of behaviour. It is a fact, and says nothing about a cause. */
 export interface UnusualRow {
   /**
@@ -21,7 +34,7 @@ export interface UnusualRow {
    */
   kind: 'new' | 'rare' | 'rate' | 'stopped' | 'number' | 'znode';
   instant: number;
-  /** What is unusual, in a word or two: `new`, `9 → 83,498`. */
+  /** What is unusual, in a word or two: `new`, `9 → 83,498`. With `flood`, it says who and how many. */
   label: string;
   /** Set if its line would be misread without the label. */
   needsLabel?: true;
@@ -35,6 +48,7 @@ export interface UnusualRow {
   count: number;
   /** One to three. The first is the most specific, and is at `instant`. */
   lines: IncidentLine[];
+  flood?: UnusualFlood;
   /** In a correlation: its place by weight, from 0. */
   rank?: number;
   /** Set if there are findings, and it shares no host, session or znode with them. */

@@ -19,8 +19,11 @@ export const COMMANDS = {
     'ID [PATH…]',
     'decode a session id (myid, timestamp, counter), then show its history from the logs',
   ],
-  sessions: ['PATH…', 'list the sessions in the logs and their Java hash collisions'],
-  nodes: ['PATH…', "list the leaders over time, and each server's addresses, versions, settings and roles"],
+  sessions: ['PATH…', 'list the busiest clients, and each session with its client'],
+  nodes: [
+    'PATH…',
+    "list the leaders over time, and each server's addresses, load, versions, settings and roles",
+  ],
   znodes: [
     'PATH…',
     'count the znodes in copies of version-2, list the largest subtrees, and compare the copies',
@@ -46,7 +49,14 @@ const CLOCK_CORRECTING_COMMANDS = ALL_COMMANDS.filter(
   (command) => !['records', 'detect', 'znodes'].includes(command),
 );
 const AT_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'correlate'];
-const TIME_RANGE_COMMANDS: readonly Command[] = ['incidents', 'unusual', 'report', 'share', 'merge'];
+const TIME_RANGE_COMMANDS: readonly Command[] = [
+  'incidents',
+  'unusual',
+  'report',
+  'share',
+  'sessions',
+  'merge',
+];
 
 /** Each option with its commands and its description. `docs/reference/options.md` repeats them. */
 export const OPTIONS: readonly (readonly [
@@ -163,12 +173,14 @@ export const OPTIONS: readonly (readonly [
   ['--json', TEXT_COMMANDS, 'print JSON instead of text'],
 ];
 
-/** Returns the help for one command, or the list of all commands. */
-export function help(command?: string, width = 80): string {
-  return fitToWidth(
-    command !== undefined && isCommand(command) ? commandHelp(command, width) : overview(width),
-    width,
-  );
+/** Returns the help for one command, for the shared `options`, or else the list of all commands. */
+export function help(topic = '', width = 80): string {
+  if (topic === 'options')
+    return fitToWidth(
+      `${t('Options of most commands:')}${optionColumns(OPTIONS.filter(isShared), width)}`,
+      width,
+    );
+  return fitToWidth(isCommand(topic) ? commandHelp(topic, width) : overview(width), width);
 }
 
 export const isCommand = (name: string): name is Command => Object.hasOwn(COMMANDS, name);
@@ -176,14 +188,22 @@ export const isCommand = (name: string): name is Command => Object.hasOwn(COMMAN
 function commandHelp(command: Command, width: number): string {
   const [usage, description] = COMMANDS[command];
   const options = OPTIONS.filter(([, commands]) => commands.includes(command));
-  return (
-    `log-lens ${command} ${usage}`.trimEnd() +
-    `\n  ${t(description)}\n${twoColumns(
-      options.map(([syntax, , description]) => [syntax, description]),
-      width,
-    )}`
-  );
+  const shared = new Set(options.filter(isShared).map(([syntax]) => syntax.replace(/ .*/, '')));
+  const own = options.filter((option) => !isShared(option));
+  const sharedText =
+    shared.size > 0 ? `\n${t('Also {0}. See log-lens --help options.', [...shared].join(', '))}\n` : '';
+  return `${`log-lens ${command} ${usage}`.trimEnd()}\n  ${t(description)}\n${optionColumns(own, width)}${sharedText}`;
 }
+
+/** Whether an option is about how any logs are read or printed. `--help options` describes those. */
+const isShared = ([syntax]: (typeof OPTIONS)[number]): boolean =>
+  /^--(?:zone|offset|assign|no-|timings|language)/.test(syntax);
+
+const optionColumns = (options: typeof OPTIONS, width: number): string =>
+  twoColumns(
+    options.map(([syntax, , description]) => [syntax, description]),
+    width,
+  );
 
 /** The commands that the overview describes. It only names the others. */
 const MAIN_COMMANDS: readonly Command[] = [

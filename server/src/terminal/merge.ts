@@ -5,7 +5,13 @@ import { type FoldedRecord, foldFloods } from '../features/allLogs/floods.ts';
 import { mergedRecords } from '../features/allLogs/mergedRecords.ts';
 import { type RecordFilter, withFilter } from '../features/allLogs/recordFilter.ts';
 import { namesException, withoutPrefixes } from '../features/allLogs/rowText.ts';
-import { hasDates, type MergeSource, originalLogs, toMergeSource } from '../features/allLogs/sources.ts';
+import {
+  hasDates,
+  type MergeSource,
+  originalLogs,
+  serverLabel,
+  toMergeSource,
+} from '../features/allLogs/sources.ts';
 import { searchUndatedText } from '../features/allLogs/undatedText.ts';
 import type { RecordSource } from '../features/logs/records.ts';
 import { withDataFilesAround } from '../files/captures/dataFilesAround.ts';
@@ -14,12 +20,16 @@ import { readingProblem } from '../files/logFile.ts';
 import { cached } from '../log/cached.ts';
 import { clockErrorNotes } from '../log/clock.ts';
 import { instant } from '../log/instant.ts';
+import { addTo } from '../log/lists.ts';
 import { formatMoment } from '../log/zone.ts';
 import { floodPrefix } from '../protocol/merged.ts';
+import { padToWidth, textWidth } from '../protocol/textWidth.ts';
+import { truncatedToWidth } from '../protocol/truncated.ts';
 import { visibleText } from '../protocol/visibleText.ts';
 import { zoneLabel } from '../protocol/zoneTexts.ts';
 import type { DatedLog } from '../workspace/clocks/datedLogs.ts';
 import { incompleteLines } from '../workspace/partlyRead.ts';
+import { pathShortener } from '../workspace/places.ts';
 import { unextractedNotes } from '../workspace/skippedFiles.ts';
 import type { Snapshot } from '../workspace/snapshot.ts';
 import { type Arguments, UsageError } from './arguments.ts';
@@ -74,7 +84,12 @@ export async function merge(args: Arguments, print: Print): Promise<number> {
     const hidesRoutine = args.filter?.hidesRoutine === true;
     const folds = isOnScreen && zone !== undefined && hidesRoutine && !context;
     const shown = folds ? withoutTraces(foldFloods(records, filter, MAX_REPEAT_GAP_MS)) : records;
-    const isComplete = await printMerged(shown, zone, { isOnScreen, hidesRoutine }, print);
+    const isComplete = await printMerged(
+      shown,
+      zone,
+      { hidesRoutine, ...(isOnScreen && { screen: screenFor(sources, snapshot) }) },
+      print,
+    );
     const undated = isComplete ? await searchUndatedText(snapshot, sources, search) : undefined;
     for (const { uri, line, text } of undated?.matches ?? [])
       warn(t('{0}: {1}', `${displayPath(uri)}:${line + 1}`, text));
@@ -104,6 +119,7 @@ async function indexLogs(
   onUnreadable: (log: DatedLog, error: unknown) => void,
 ): Promise<MergeSource[]> {
   const sources: MergeSource[] = [];
+  const filesByNote = new Map<string, string[]>();
   for (const dated of logs) {
     const { log, clock } = dated;
     const file = displayPath(log.uri);
@@ -119,12 +135,14 @@ async function indexLogs(
     if (clock.zone.plusMinusMs !== undefined) warn(t('{0}: {1}', file, clock.zone.reason));
     try {
       sources.push(await toMergeSource(dated, snapshot));
-      for (const note of (await log.decoded?.notes()) ?? []) warn(t('{0}: {1}', file, note));
+      for (const note of (await log.decoded?.notes()) ?? []) addTo(filesByNote, note, file);
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code === undefined) throw error;
       onUnreadable(dated, error);
     }
   }
+  for (const [note, [file = '', ...others]] of filesByNote)
+    warn(t('{0}: {1}', others.length > 0 ? t('{0} and {1} more', file, others.length) : file, note));
   for (const note of assumedZoneNotes(sources)) warn(note);
   return sources;
 }
@@ -163,8 +181,31 @@ async function* withoutTraces(
 }
 
 interface TextStyle {
-  readonly isOnScreen: boolean;
+  /** Absent for a pipe or a file. */
+  readonly screen?: Screen;
   readonly hidesRoutine: boolean;
+}
+
+/** What the lines on a screen share, so that they need not repeat it. */
+interface Screen {
+  readonly labelOf: (source: DatedLog) => string;
+  readonly nameOf: (uri: string) => string;
+  /** The day and time zone of the last line. */
+  day: string;
+}
+
+const MAX_LABEL_WIDTH = 12;
+
+function screenFor(sources: readonly MergeSource[], snapshot: Snapshot): Screen {
+  const labelOf = (source: DatedLog): string =>
+    truncatedToWidth(serverLabel(source, snapshot), MAX_LABEL_WIDTH);
+  const width = sources.reduce((widest, source) => Math.max(widest, textWidth(labelOf(source))), 0);
+  const shorten = pathShortener(sources.map(({ log }) => displayPath(log.uri)));
+  return {
+    labelOf: (source) => padToWidth(labelOf(source), width),
+    nameOf: (uri) => shorten(displayPath(uri)),
+    day: '',
+  };
 }
 
 /** Prints records as text in a time zone, or else as JSON. Returns false if standard output was closed. */
@@ -177,7 +218,7 @@ async function printMerged(
   const output = new OutputBuffer(print);
   const writerOf = cached((dated: MergeSource) => {
     const source = { ...dated, file: displayPath(dated.log.uri) };
-    return zone === undefined ? jsonWriter(source) : textWriter(source, zone, style);
+    return zone === undefined ? jsonWriter(source) : textWriter(dated, source.file, zone, style);
   });
   for await (const batch of batches)
     for (const record of batch)
@@ -194,27 +235,43 @@ function jsonWriter(source: RecordSource): RecordWriter {
 
 /**
  * Formats `2023-10-24 10:32:31.666 +08:00  node9  zookeeper.log:48211  WARN   message`, with continuation
- * lines below. On a screen, the message drops its prefixes.
+ * lines below. A screen has the day above its lines, the message without its prefixes, and the place last.
  */
 function textWriter(
-  { file, log, clock, node }: RecordSource,
+  dated: MergeSource,
+  file: string,
   zone: string,
-  { isOnScreen, hidesRoutine }: TextStyle,
+  { screen, hidesRoutine }: TextStyle,
 ): RecordWriter {
+  const { log, clock, node } = dated;
+  const label = screen?.labelOf(dated);
   // The message of a tcpmon sample says what changed, and its lines are mostly unchanged counters.
   const hasOnlyMessage = hidesRoutine && log.recognition.format.languageId === 'tcpmon-export';
   const name = node === undefined || file.split(/[\\/]/).includes(node) ? file : `${node} · ${file}`;
   return ({ record, lines, servers: serverCount, flood, source, followsGap }) => {
     const { line, level = '', stamp } = record;
-    const message = isOnScreen ? withoutPrefixes(source, record.message) : record.message;
+    const message = screen ? withoutPrefixes(source, record.message) : record.message;
     const moment = formatMoment(clock.toInstant(stamp), zone);
     const end = flood && formatMoment(instant(flood.until), zone).slice(0, 19);
     const until = end && t('until {0}', end.replace(moment.slice(0, 11), ''));
-    const firstLine = `${moment}  ${name}:${toDocumentLine(log, line) + 1}  ${level.padEnd(5)}  ${floodPrefix(flood, until)}${message}`;
+    const text = `${level.padEnd(5)}  ${floodPrefix(flood, until)}${message}`.trimEnd();
+    const serverCountText = serverCount > 1 ? ` (${t('on {0} servers', serverCount)})` : '';
+    const lineNumber = toDocumentLine(log, line) + 1;
+    const [date, time, offset] = screen ? moment.split(' ') : [];
+    const firstLine = screen
+      ? `${time}  ${label ? `${label}  ` : ''}${text}${serverCountText}  (${screen.nameOf(log.uri)}:${lineNumber})`
+      : `${`${moment}  ${name}:${lineNumber}  ${text}`.trimEnd()}${serverCountText}`;
+    const heading = screen ? dayHeading(screen, `${date} ${offset}`) : '';
     // In a shared file, the lines of other logs are blank.
     const below = hasOnlyMessage ? [] : lines.slice(1).filter((line) => line !== '' || !source.log.isOwn);
     const rest = below.map((continuation) => `    ${visibleText(continuation)}\n`);
-    const serverCountText = serverCount > 1 ? ` (${t('on {0} servers', serverCount)})` : '';
-    return `${followsGap ? '--\n' : ''}${visibleText(firstLine).trimEnd()}${serverCountText}\n${rest.join('')}`;
+    return `${followsGap ? '--\n' : ''}${heading}${visibleText(firstLine)}\n${rest.join('')}`;
   };
+}
+
+/** Returns a line with the day, if that has changed. */
+function dayHeading(screen: Screen, day: string): string {
+  if (screen.day === day) return '';
+  screen.day = day;
+  return `── ${day} ──\n`;
 }

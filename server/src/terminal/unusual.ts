@@ -4,10 +4,12 @@ import { unusualScope, unusualTable, unusualTitle } from '../features/unusual/un
 import { inDocumentLines } from '../files/excerpts/documentLines.ts';
 import { mostCommonZone } from '../findings/clusterHistory.ts';
 import { incidents } from '../findings/list/incidents.ts';
+import { withHosts } from '../output/hostNames.ts';
 import { omissionBlocks, outputStyleFor } from '../output/incidentBlocks.ts';
 import { prepareForDisplay } from '../output/prepareForDisplay.ts';
 import { asText } from '../output/text.ts';
 import { timeNotes } from '../workspace/clocks/timeDoubts.ts';
+import { serverHostsOf } from '../workspace/nodes/serverHosts.ts';
 import { shortNamesOf } from '../workspace/places.ts';
 import { readServerLogs } from '../workspace/readServerLogs.ts';
 import { type Arguments, generalZone, UsageError } from './arguments.ts';
@@ -64,7 +66,7 @@ export async function unusual(args: Arguments, print: (text: string) => void): P
       asText([
         { text: `${unusualTitle(shown)} · ${unusualScope(shown, style)}` },
         ...omissionBlocks(shown),
-        unusualTable(shown, { ...style, isFull: args.all }),
+        ...withHosts([unusualTable(shown, { ...style, isFull: args.all })], serverHostsOf(snapshot)),
         ...(shown.omitted > 0 ? [{ text: more }] : []),
       ]),
     );

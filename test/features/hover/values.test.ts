@@ -218,12 +218,12 @@ it("a hover on the payload of a learner's ping lists its sessions", () =>
   checkHover(
     message('len: 48, view: 0ms, data: <|>AwCO4WgXCLEAAAfQCAAAov6oJMQAAAfQBwKV6mzCdeUAAAu4CQK8fRWReIEAAAu4'),
     `Ping payload: 4 sessions, none share a Java hash
-These sessions were active since the previous ping. Ids with the same Long.hashCode() would share a HashMap bucket and slow down lookups, but this ping has no such ids.
-Session | myid | timestamp | counter | Timeout | Java hash
-0x3008ee1681708b1 | 3 | uptime 27 d 17:52:16.919 | 2225 | 2000 ms | 0x6b178650
-0x80000a2fea824c4 | 8 | uptime 02:58:02.024 | 9412 | 2000 ms | 0xf6a82466
-0x70295ea6cc275e5 | 7 | uptime 128 d 12:45:03.042 | 30181 | 3000 ms | 0x6bc0e00f
-0x902bc7d15917881 | 9 | uptime 136 d 00:30:48.721 | 30849 | 3000 ms | 0x1c93c4fc`,
+These sessions were active since the previous ping.
+Session | myid | timestamp | counter | Timeout
+0x3008ee1681708b1 | 3 | uptime 27 d 17:52:16.919 | 2225 | 2000 ms
+0x80000a2fea824c4 | 8 | uptime 02:58:02.024 | 9412 | 2000 ms
+0x70295ea6cc275e5 | 7 | uptime 128 d 12:45:03.042 | 30181 | 3000 ms
+0x902bc7d15917881 | 9 | uptime 136 d 00:30:48.721 | 30849 | 3000 ms`,
   ));
 
 describe('a hover in other formats', () => {

@@ -10,6 +10,7 @@ import {
   type RecordLocation,
   type NodeRole,
   type NodesAnswer,
+  type ServerLoad,
 } from '#protocol';
 
 import { commonStartDay, unreadText } from '../labels.ts';
@@ -26,6 +27,8 @@ export type NodeBranch =
       /** True before the first leader. */
       readonly isStart: boolean;
     }
+  | { readonly kind: 'loads'; readonly nodes: readonly Node[] }
+  | { readonly kind: 'load'; readonly node: Node; readonly load: ServerLoad }
   | { readonly kind: 'node'; readonly node: Node }
   | { readonly kind: 'conflict'; readonly conflict: NodeConflict }
   | { readonly kind: 'logs'; readonly node: Node }
@@ -65,6 +68,8 @@ export function children(branch: NodeBranch | undefined, answer: NodesAnswer): N
       return ensembleRows(branch.ensemble);
     case 'cluster':
       return periodRows(branch.cluster);
+    case 'loads':
+      return branch.nodes.flatMap((node) => (node.load ? { kind: 'load', node, load: node.load } : []));
     case 'node':
       return serverRows(branch.node);
     case 'conflict':
@@ -98,6 +103,7 @@ const ensembleRows = ({ name, cluster, nodes }: EnsembleNodes): NodeBranch[] => 
     ? [{ kind: 'cluster', cluster, ...(name !== undefined && { ensemble: name }) } as const]
     : []),
   ...nodes.map((node): NodeBranch => ({ kind: 'node', node })),
+  ...(nodes.some(({ load }) => load) ? [{ kind: 'loads', nodes } as const] : []),
 ];
 
 function rootRows(answer: NodesAnswer): NodeBranch[] {

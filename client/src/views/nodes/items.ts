@@ -25,6 +25,7 @@ import {
 } from '../rows.ts';
 import type { Fact, NodeBranch } from './branches.ts';
 import { clusterItem, periodItem } from './clusterItems.ts';
+import { loadItem, loadsItem } from './loadItems.ts';
 
 const { Collapsed, Expanded, None } = vscode.TreeItemCollapsibleState;
 
@@ -45,6 +46,10 @@ export function treeItem(branch: NodeBranch): vscode.TreeItem {
       return clusterItem(branch.cluster, branch.ensemble);
     case 'period':
       return periodItem(branch);
+    case 'loads':
+      return loadsItem(branch.nodes);
+    case 'load':
+      return loadItem(branch.node, branch.load);
     case 'node':
       return nodeItem(branch.node);
     case 'conflict': {

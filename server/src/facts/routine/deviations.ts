@@ -1,5 +1,6 @@
 import { cached } from '../../log/cached.ts';
 import { type Peak, peakOf, RATE } from '../../log/templates/periods.ts';
+import { RATE_MS } from '../../log/templates/table.ts';
 import type { LoggedMessage, Occurrence } from './logMessages.ts';
 
 /** The highest value of a measure in one occurrence. */
@@ -24,6 +25,13 @@ const NUMBER_FACTOR = 10;
 const RATE_FACTOR = 5;
 /** A few records in a row are no flood. */
 const MIN_USUAL_RATE = 2;
+/** A message has a usual rate once it has come for this long. */
+export const MIN_RATE_BASELINE_MS = 30_000;
+/** A flood has about two records a second, and has nearly reached its rate after this time. */
+const MIN_FLOOD_RATE = 40;
+const RISE_MS = 2 * RATE_MS;
+/** The rate in the first moments of a log may be that of a start. */
+const START_MS = 90_000;
 /** With fewer values than this, the range is known too roughly, and the factor applies twice. */
 const MIN_VALUES = 5;
 /** This share of the values counts as usual. */
@@ -34,8 +42,9 @@ const STEP_LENGTH = 6;
 /** Finds the measures of a message that left their range. */
 export const deviationsOf = cached(({ template, occurrences }: LoggedMessage): Deviation[] =>
   Array.from({ length: template.numberCount + 1 }, (_, measure) => {
+    if (occurrences.length < 2) return [];
     // The members of a family were measured one by one before they were joined.
-    if (occurrences.length < 2 || (measure === RATE && template.masked !== 0)) return [];
+    if (measure === RATE && template.masked !== 0) return floodOfFamily(occurrences) ?? [];
     const readings = occurrences.flatMap((occurrence) => {
       const peak = peakOf(occurrence.period, measure);
       if (!peak) return [];
@@ -46,6 +55,19 @@ export const deviationsOf = cached(({ template, occurrences }: LoggedMessage): D
     return rise(readings, measure) ?? (measure === RATE ? undefined : fall(readings, measure)) ?? [];
   }).flat(),
 );
+
+/** Estimates the rates of a family from its counts. They are too rough to show less than a flood. */
+function floodOfFamily(occurrences: readonly Occurrence[]): Deviation | undefined {
+  let rate = 0;
+  const readings = occurrences.map((occurrence, at): Reading => {
+    const { from, to, period } = occurrence;
+    const sinceLastMs = from - (occurrences[at - 1]?.from ?? from);
+    rate = rate * Math.exp(-sinceLastMs / RATE_MS) + period.count / (1 + (to - from) / RATE_MS);
+    return { value: rate, lowest: rate, stamp: period.from, line: period.line, occurrence };
+  });
+  const limit = RATE_FACTOR * usualBeforeFlood(readings);
+  return deviationOf(readings, ({ value }) => value > limit, { measure: RATE, limit, isFall: false });
+}
 
 /** Whether one of the numbers in a record is outside its range. */
 export const hasOutlyingNumber = (message: LoggedMessage, numbers: ArrayLike<number>): boolean =>
@@ -75,8 +97,9 @@ function rise(readings: readonly Reading[], measure: number): Deviation | undefi
     count: measure === RATE ? MIN_VALUES : occurrence.period.count,
   }));
   const highs = ranges.map(({ high }) => high);
-  const limit =
-    factor * Math.min(usualOfAll(highs, factor), usualBeforeStep(ranges, factor), usualBeforeGrowth(highs));
+  const usual = [usualOfAll(highs, factor), usualBeforeStep(ranges, factor), usualBeforeGrowth(highs)];
+  if (measure === RATE) usual.push(usualBeforeFlood(readings));
+  const limit = factor * Math.min(...usual);
   return deviationOf(readings, ({ value }) => value > limit, { measure, limit, isFall: false });
 }
 
@@ -121,6 +144,30 @@ function usualBeforeStep(
     // The step may fall into the middle of an occurrence, so the one after it is not asked for its lowest value.
     const [step, ...after] = ranges.slice(at + 1, at + 1 + STEP_LENGTH);
     if (step && step.high > highest && after.every(({ low }) => low > limit)) return highest;
+  }
+  return Infinity;
+}
+
+/**
+ * The highest rate before a flood. A flood may fill most of a log, and its rate rises too slowly for a step. Infinite
+ * if there is none.
+ */
+function usualBeforeFlood(readings: readonly Reading[]): number {
+  const started = (readings[0]?.occurrence.from ?? 0) + START_MS;
+  const later = readings.filter(({ occurrence }) => occurrence.from > started);
+  return Math.min(highestBeforeFlood(readings), highestBeforeFlood(later));
+}
+
+function highestBeforeFlood(readings: readonly Reading[]): number {
+  let highest = MIN_USUAL_RATE;
+  let earlier = 0;
+  // A message needs its baseline to reach even a steady rate.
+  const comparableFrom = (readings[0]?.occurrence.from ?? 0) + MIN_RATE_BASELINE_MS + RISE_MS;
+  for (const { value, occurrence } of readings) {
+    for (; (readings[earlier]?.occurrence.from ?? Infinity) < occurrence.from - RISE_MS; earlier++)
+      highest = Math.max(highest, readings[earlier]?.value ?? 0);
+    const isFlood = value > Math.max(RATE_FACTOR * highest, MIN_FLOOD_RATE);
+    if (isFlood && occurrence.from >= comparableFrom) return highest;
   }
   return Infinity;
 }

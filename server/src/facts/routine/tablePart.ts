@@ -99,6 +99,31 @@ function blocksBefore(log: IndexedLog, ends: readonly number[], lengthMs: number
   }));
 }
 
+/** The blocks of a surge fill up this many times faster than those before it. */
+const SURGE_FACTOR = 3;
+/** How many blocks show the present speed. */
+const SPEED_BLOCKS = 4;
+
+/**
+ * Extends a part that a surge of records has filled, so that it has the quieter time before that. Returns the same
+ * part if `longer`, which begins with it, has no such time.
+ */
+export function withTimeBeforeSurge(part: PartBefore, longer: PartBefore): PartBefore {
+  const lengthsMs = longer.blocks.map(
+    ({ log: { timeIndex }, index }) => (timeIndex.max[index] ?? 0) - (timeIndex.min[index] ?? 0),
+  );
+  const surgeMs = Math.max(1_000, ...lengthsMs.slice(0, SPEED_BLOCKS));
+  const quiet = lengthsMs.findIndex((ms) => ms > SURGE_FACTOR * surgeMs);
+  const count = quiet + part.blocks.length;
+  return quiet < 0
+    ? part
+    : {
+        ...longer,
+        blocks: longer.blocks.slice(0, count),
+        cutMs: longer.blocks[count]?.backMs ?? longer.cutMs,
+      };
+}
+
 /** Sorts spans, and joins those that overlap or touch. */
 export function joinSpans(spans: readonly Span[]): Span[] {
   const joined: { from: number; to: number }[] = [];

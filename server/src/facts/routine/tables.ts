@@ -26,6 +26,7 @@ import {
   partBefore,
   type PartBefore,
   partThroughout,
+  withTimeBeforeSurge,
 } from './tablePart.ts';
 
 /** For what is usual in a log: about 1 MB. */
@@ -36,6 +37,8 @@ const MAX_WARNINGS = 5_000;
 /** For the messages before some times: of one log, and of all. */
 const MAX_LOG_BYTES = 6 << 20;
 const MAX_BYTES = 24 << 20;
+/** For one log in a surge, which is unusual only beside the time before it. */
+const MAX_SURGE_BYTES = 16 << 20;
 /** Only the changes in socket samples are read, so their text counts with this share. */
 const SAMPLES_SHARE = 1 / 16;
 const MAX_LOGS = 100;
@@ -90,7 +93,7 @@ export async function usualMessages(dated: DatedLog): Promise<LogMessages> {
 }
 
 /**
- * Counts what the files of one log have in `lengthMs` before an instant, up to `maxBytes`.
+ * Counts what the files of one log have in `lengthMs` before an instant, up to `maxBytes` or the start of a surge.
  * `cutMs` says how far back something is missing, and is infinite if nothing is. Rejects with the signal's reason.
  */
 export async function tablesBefore(
@@ -107,7 +110,11 @@ export async function tablesBefore(
   const logs = (
     await mapConcurrently(ready, 1, async (file) => (await indexed(file, counting)) ?? [])
   ).flat();
-  const { blocks, cutMs } = partBefore(logs, [end], [lengthMs], maxBytes);
+  const near = partBefore(logs, [end], [lengthMs], maxBytes);
+  const { blocks, cutMs } =
+    near.cutMs < Infinity && maxBytes < MAX_SURGE_BYTES && Number.isFinite(lengthMs)
+      ? withTimeBeforeSurge(near, partBefore(logs, [end], [Infinity], MAX_SURGE_BYTES))
+      : near;
   const counted = await countPart({ blocks }, counting);
   const readMs = end - Math.min(end, ...logs.map((log) => spanOf(log).from));
   const unreadMs = ready.length < begun.length && readMs < lengthMs ? readMs : Infinity;

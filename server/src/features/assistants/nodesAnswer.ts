@@ -3,9 +3,11 @@ import { CannotAnswer } from '../../correlation/pivot.ts';
 import { instant } from '../../log/instant.ts';
 import { formatMoment } from '../../log/zone.ts';
 import { byEnsemble, type EnsembleNodes, type Node, type NodeRole } from '../../protocol/nodes.ts';
+import { loadTexts, type ServerLoad } from '../../protocol/serverLoad.ts';
 import { formatSpan } from '../../protocol/spans.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import { nodes } from '../servers/nodes.ts';
+import { withLoads } from '../servers/serverLoads.ts';
 import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, stringArgument } from './input.ts';
 import { formatLocation, type ToolContext, finishReading, unreadNote } from './toolContext.ts';
@@ -13,7 +15,8 @@ import { formatLocation, type ToolContext, finishReading, unreadNote } from './t
 /** Implements the `nodes` tool. */
 export async function nodesAnswer(context: ToolContext, input: ToolInput): Promise<string> {
   await finishReading(context);
-  const answer = await nodes(context.snapshot, context.control.signal);
+  const { snapshot, control } = context;
+  const answer = await withLoads(await nodes(snapshot, control.signal), snapshot, control.signal);
   const { nodes: servers, notes } = answer;
   const serverQuery = stringArgument(input, 'server');
   const header = [untrustedTextNote(), ...limitedNotes(notes), unreadNote(context)];
@@ -74,7 +77,7 @@ const unknownServerText = (serverQuery: string, servers: readonly Node[]): strin
  */
 function serverRow(
   context: ToolContext,
-  { ensemble, myid, name, addresses, versions, last, logs, conflicts }: Node,
+  { ensemble, myid, name, addresses, versions, last, load, zone, logs, conflicts }: Node,
 ): string {
   const parts = [
     ensemble,
@@ -84,11 +87,18 @@ function serverRow(
     ...versions.zookeeper.map((version) => `ZooKeeper ${version}`),
     ...versions.jdk.map((version) => `JDK ${version}`),
     last?.words,
+    load && loadText(load, zone?.name ?? 'UTC'),
     ...logs.slice(0, MAX_LOGS).map((uri) => formatLocation(context, { uri })),
     ...(logs.length > MAX_LOGS ? [t('and {0} more', logs.length - MAX_LOGS)] : []),
     ...conflicts.map(({ words }) => words),
   ];
   return visibleText(parts.filter((part) => part !== undefined).join(' · '));
+}
+
+function loadText(load: ServerLoad, zone: string): string {
+  const time = load.instant === undefined ? t('unknown') : formatMoment(instant(load.instant), zone);
+  const remarks = [t('{0}: {1}', t('Measured'), time), t('latency min/avg/max since start')];
+  return `${loadTexts(load).join(t(', '))} (${remarks.join(t('; '))})`;
 }
 
 /** The maximum number of logs listed for one server. */

@@ -4,6 +4,7 @@ import type { OutputBlock, Page } from '../../output/blocks.ts';
 import { omissionBlocks, type OutputStyle, outputStyleFor } from '../../output/incidentBlocks.ts';
 import { asMarkdown } from '../../output/markdown.ts';
 import { escapeMarkdown } from '../../output/markdownText.ts';
+import { pageWithHosts } from '../../output/hostNames.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { asText } from '../../output/text.ts';
 import {
@@ -19,6 +20,7 @@ import { windowNotes } from '../../protocol/omissions.ts';
 import { rankLogs } from '../../protocol/rankLogs.ts';
 import { formatDelta } from '../../protocol/spans.ts';
 import { zoneLabel } from '../../protocol/zoneTexts.ts';
+import { type ServerHost, serverHostsOf } from '../../workspace/nodes/serverHosts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { type EvidenceFormat, summaryBlocks, describeZone } from './summary.ts';
 import { ticketPageOf } from './ticket.ts';
@@ -38,7 +40,7 @@ export async function evidenceToShare(
   all?: boolean,
 ): Promise<string> {
   const { shown, notes } = await prepareForDisplay(answer, snapshot);
-  const text = formatEvidence(shown, format, nameOf, { all });
+  const text = formatEvidence(shown, format, nameOf, { all, hosts: serverHostsOf(snapshot) });
   return [text, ...notes.map((note) => `${format === 'text' ? note : escapeMarkdown(note)}\n`)].join('\n');
 }
 
@@ -52,11 +54,14 @@ export function formatEvidence(
   answer: Correlation,
   format: EvidenceFormat,
   nameOf: (uri: string) => string,
-  { all = false }: { readonly all?: boolean | undefined } = {},
+  {
+    all = false,
+    hosts = [],
+  }: { readonly all?: boolean | undefined; readonly hosts?: readonly ServerHost[] } = {},
 ): string {
   const style = outputStyleFor(answer.pivot.zone.name, nameOf);
   const ticketPage = format === 'markdown' && !all ? ticketPageOf(answer, style) : undefined;
-  const page = ticketPage ?? correlationPage(answer, format, style, all);
+  const page = pageWithHosts(ticketPage ?? correlationPage(answer, format, style, all), hosts);
   return format === 'text'
     ? asText([{ heading: page.title }, ...page.blocks])
     : asMarkdown(page, TITLE_LEVEL);

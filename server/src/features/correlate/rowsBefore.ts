@@ -7,6 +7,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { countLogsBefore } from '../unusual/countLogs.ts';
 import type { UnusualEvent } from '../unusual/events.ts';
+import { isFloodOfActors } from '../unusual/floods.ts';
 import type { Focus } from '../unusual/focus.ts';
 import { isOrdinaryInfo, traitsOf } from '../unusual/messageTraits.ts';
 import { isEffectOfEarlier } from '../unusual/otherFindings.ts';
@@ -55,7 +56,11 @@ export async function rowsBefore(
     choose(events: readonly UnusualEvent[], focus: Focus): UnusualEvent[] {
       const candidates = events.filter((event) => !isOfOther(event));
       const hosts = incident && hostsOf([incident], snapshot);
-      open = chooseOpen(candidates, focus.starts[0] ?? instant, hosts);
+      const flood = candidates.find(
+        ({ members: [first] }) => isFloodOfActors(first) && first.sign && focus.isMomentIn(first.sign),
+      );
+      const others = chooseOpen(candidates, focus.starts[0] ?? instant, hosts);
+      open = [...new Set([...(flood ? [flood] : []), ...others])].slice(0, MAX_OPEN_ROWS);
       return [...new Set([...open, ...nearMoment(events)])];
     },
   };

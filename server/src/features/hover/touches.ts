@@ -32,11 +32,14 @@ export function explainTouches(touches: readonly SessionTouch[], popup?: Popup):
     ...(popup ? [`[${t('Copy ids')}](${popup.copyLink(ids.join('\n'))})`] : []),
   ];
   const columns = [t('Session'), 'myid', t('timestamp'), t('counter'), t('Timeout'), t('Java hash')];
+  // The last column matters only if some hashes collide.
+  const cellsOf = (cells: readonly string[]): string[] =>
+    withColumnGaps(groups.length > 0 ? cells : cells.slice(0, -1));
   return [
     heading.join(' · '),
     '---',
     escapeMarkdown(collisionNote(groups)),
-    table(withColumnGaps(columns), listed.map(rowOf).map(withColumnGaps)),
+    table(cellsOf(columns), listed.map(rowOf).map(cellsOf)),
   ].join('\n\n');
 }
 
@@ -51,10 +54,7 @@ export function pingSummary(touches: readonly SessionTouch[]): string {
 
 function collisionNote(groups: readonly (readonly bigint[])[]): string {
   const largest = groups[0]?.length;
-  if (largest === undefined)
-    return t(
-      'These sessions were active since the previous ping. Ids with the same Long.hashCode() would share a HashMap bucket and slow down lookups, but this ping has no such ids.',
-    );
+  if (largest === undefined) return t('These sessions were active since the previous ping.');
   return largest > TREEIFY_THRESHOLD
     ? t(
         'Ids with the same Long.hashCode() always share a HashMap bucket, which slows their lookups. The largest group has {0} ids. Java 7 searches such a bucket linearly; Java 8 and later use a much faster tree.',

@@ -9,6 +9,7 @@ import {
   withAssumedMark,
   withoutZoneInTimes,
 } from '../../output/incidentBlocks.ts';
+import { pageWithHosts } from '../../output/hostNames.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { commandLink } from '../../protocol/commandLink.ts';
 import { startOf } from '../../protocol/findingVerdict.ts';
@@ -23,6 +24,7 @@ import {
 import { visibleText } from '../../protocol/visibleText.ts';
 import { offsetText } from '../../protocol/zoneTexts.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { serverHostsOf } from '../../workspace/nodes/serverHosts.ts';
 import { shortNamesOf } from '../../workspace/places.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
@@ -76,7 +78,8 @@ export async function editorPage(
   if ('session' in about) return renderPage(await sessionPage(about.session, snapshot, nameOf, signal), uris);
   const zone = offsetText(zoneOffsetMinutes);
   const style = withoutZoneInTimes(outputStyleFor(zone, nameOf));
-  if ('unusual' in about) return renderPage(await unusualPage(about.unusual, snapshot, style, control), uris);
+  const render = (page: Page): EditorPage => renderPage(pageWithHosts(page, serverHostsOf(snapshot)), uris);
+  if ('unusual' in about) return render(await unusualPage(about.unusual, snapshot, style, control));
   const subject =
     'problem' in about
       ? { problem: await occurrenceOf(about.problem, about.at, snapshot, { signal }) }
@@ -121,7 +124,7 @@ export async function editorPage(
     );
   }
   const footnotes = isDraft ? [] : [...new Set(notes)].map((text) => ({ text }));
-  return renderPage({ ...page, blocks: [...page.blocks, ...footnotes] }, uris);
+  return render({ ...page, blocks: [...page.blocks, ...footnotes] });
 }
 
 /** Returns `logs.tar!/` if all logs are in that archive, and otherwise ''. */

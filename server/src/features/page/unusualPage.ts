@@ -121,6 +121,6 @@ export async function unusualOnPage(
 /** Estimates how many lines of a table do not fit on the screen. A long text takes two. */
 const excessLines = ({ rows, troubles }: Unusual): number =>
   rows.reduce(
-    (sum, { text }) => sum + (text.length > SCREEN_COLUMNS ? 2 : 1),
+    (sum, { text, flood }) => sum + (text.length > SCREEN_COLUMNS ? 2 : 1) + (flood ? 1 : 0),
     Math.min(troubles.length, MAX_MARKS_ON_SCREEN) - SCREEN_LINES,
   );

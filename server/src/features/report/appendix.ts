@@ -115,7 +115,7 @@ function rolesText(roles: ReportedServer['roles'], time: (at: number) => string)
     return t('Its role during this time is not in the logs.');
   const roleTexts = roles.slice(0, MAX_ROLES).map(({ role, from, serving }, index) => {
     const isWaiting = !serving && ['leading', 'following', 'observing'].includes(role);
-    const label = isWaiting ? t('{0} (not yet serving clients)', roleLabel(role)) : roleLabel(role);
+    const label = isWaiting ? t('{0} (not serving clients)', roleLabel(role)) : roleLabel(role);
     return index === 0 ? label : t('{0} from {1}', label, time(from));
   });
   const more = roles.length - roleTexts.length;

@@ -20,8 +20,10 @@ import type { IncidentsAnswer, Problem } from '../../protocol/incidents.ts';
 import type { Report, ReportedIncident, ReportedServer, ReportSubject } from '../../protocol/report.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
+import { serverHostsOf } from '../../workspace/nodes/serverHosts.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import type { NotesAccess } from '../notes/notedLines.ts';
+import { loadField, serverLoads } from '../servers/serverLoads.ts';
 import { serversToDraw, writeStops } from '../servers/serverRoles.ts';
 import { clientLanes } from '../sessions/clientLanes.ts';
 import { countLogs, isQuickToFind } from '../unusual/countLogs.ts';
@@ -83,7 +85,14 @@ export async function buildReport(
   const [first, ...more] = reports;
   if (!first) throw new CannotAnswer(t('The logs do not cover that time.'));
   const joined = isOnlyEnsemble ? first : joinReports([first, ...more], all);
-  const report = await withUnusual(joined, requested, about, snapshot, control);
+  const hosts = serverHostsOf(snapshot);
+  const report = await withUnusual(
+    { ...joined, ...(hosts.length > 0 && { hosts }) },
+    requested,
+    about,
+    snapshot,
+    control,
+  );
   return withUserNotes(
     report,
     requested ? undefined : requestedSpanOf(about),
@@ -185,8 +194,11 @@ async function ensembleReport(
     isWhole || (incidents.length < 2 && !all.changes) ? all : await incidentsIn(snapshot, span, control);
   const recurrences = inSpan.incidents.length === incidents.length ? inSpan.recurrences : [];
   const withoutLogs = serversToDraw(cluster, incidents).filter((server) => !cluster.servers.includes(server));
-  const toReported = (server: Server): ReportedServer =>
-    toReportedServer(server, diagnosed, span, serverPauses, evidence);
+  const loads = await serverLoads(cluster);
+  const toReported = (server: Server): ReportedServer => ({
+    ...toReportedServer(server, diagnosed, span, serverPauses, evidence),
+    ...loadField(loads, server.node),
+  });
   const fullReport: Report = {
     ...span,
     summary: summarise({ incidents, problems, recurrences }),

@@ -5,6 +5,7 @@ import { incompleteTexts } from '../../protocol/omissions.ts';
 import { incompleteLines } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { listUnreadFiles } from '../../workspace/unreadFiles.ts';
+import { ClientCounts } from './busiestClients.ts';
 import {
   sharedMyids,
   toSessionLocation,
@@ -22,7 +23,7 @@ const BATCH_SIZE = 500;
  * signal's reason.
  */
 export async function sessions(
-  { query, limit = DEFAULT_LIMIT }: SessionsParams,
+  { query, limit = DEFAULT_LIMIT, from = -Infinity, to = Infinity }: SessionsParams,
   { catalogue, nameOf, snapshot }: SessionLookup & { readonly snapshot?: Snapshot },
   signal?: AbortSignal,
 ): Promise<SessionsAnswer> {
@@ -30,36 +31,49 @@ export async function sessions(
   const ids = index.all;
   const matching =
     query === undefined || query.trim() === ''
-      ? Array.from(ids.subarray(0, limit))
+      ? ids
       : catalogue.beginningWith(query, Math.max(limit, ids.length));
+  const hasRange = Number.isFinite(from) || Number.isFinite(to);
   const listed: ListedSession[] = [];
-  for (const id of matching.slice(0, limit)) {
-    if (listed.length % BATCH_SIZE === BATCH_SIZE - 1) {
+  const clients = new ClientCounts();
+  let visited = 0;
+  for (const id of matching) {
+    if (listed.length >= limit) break;
+    if (++visited % BATCH_SIZE === 0) {
       await new Promise((resolve) => setImmediate(resolve));
       signal?.throwIfAborted();
     }
     const seen = catalogue.mentionsOf(id);
-    const client = catalogue.ensemble.addresses.clientOf(formatSessionId(id));
+    const { first, last, address } = seen ?? {};
+    if (hasRange && !(first && last && first.at <= to && last.at >= from)) continue;
+    const text = formatSessionId(id);
+    const client = catalogue.ensemble.addresses.clientOf(text);
+    if (!first || first.at >= from) clients.add(address, client);
     listed.push({
-      id: formatSessionId(id),
+      id: text,
       ...(client !== undefined && { client }),
+      ...(address !== undefined && { address }),
       myid: readSessionId(id).myid,
       ...sharedMyids(id, catalogue),
       logs: seen?.logs ?? 0,
       lines: seen?.lines ?? 0,
-      ...(seen?.first ? { first: toSessionLocation(seen.first, catalogue) } : {}),
-      ...(seen?.last ? { last: toSessionLocation(seen.last, catalogue) } : {}),
+      ...(first && { first: toSessionLocation(first, catalogue) }),
+      ...(last && { last: toSessionLocation(last, catalogue) }),
     });
   }
-  const count = query === undefined || query.trim() === '' ? ids.length : matching.length;
+  const inRange = hasRange ? new Set(listed.map(({ id }) => id)) : undefined;
   const omissions = catalogueOmissions(catalogue, nameOf);
   return {
+    ...clients.finish(),
     sessions: listed,
-    more: count - listed.length,
-    collisions: index.collisions().map((group) => ({
-      hash: readSessionId(group[0] ?? 0n).hash,
-      ids: group.map(formatSessionId),
-    })),
+    more: matching.length - visited,
+    collisions: index
+      .collisions()
+      .map((group) => ({
+        hash: readSessionId(group[0] ?? 0n).hash,
+        ids: group.map(formatSessionId).filter((id) => inRange?.has(id) ?? true),
+      }))
+      .filter((group) => group.ids.length > 1),
     ...(catalogue.isCut && { isCut: true }),
     notes: [
       ...(snapshot ? incompleteLines(snapshot) : []),

@@ -1,3 +1,4 @@
+import { floodText } from '../../facts/routine/floodText.ts';
 import { findLogOrDataFile } from '../../files/captures/dataFilesAround.ts';
 import { isDecodedFormat } from '../../log/decodedFormats.ts';
 import type { Span } from '../../log/instant.ts';
@@ -8,17 +9,19 @@ import { packTimes } from '../../protocol/packedTimes.ts';
 import { visibleText } from '../../protocol/visibleText.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
 import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
+import { maskerOf } from '../../workspace/masker.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { mergedRecords } from '../allLogs/mergedRecords.ts';
 import { mainQuantity, type Quantity } from '../allLogs/quantities.ts';
 import { withFilter } from '../allLogs/recordFilter.ts';
 import { allDatedLogs, mergeSources } from '../allLogs/sources.ts';
 import { timeOfLog } from './axis.ts';
+import { highestFlood, type MessageInLog } from './messageFlood.ts';
 
 /** A server with more records of the message is named as too large. */
 const MAX_POINTS = 200_000;
 
-/** Draws the records with one template: their number if they have one, or else how many there are. */
+/** Draws the records with one template: their number if it varies, or else how many there are. */
 export async function messageChart(
   { template, uri }: ChartedMessage,
   span: Span,
@@ -38,11 +41,18 @@ export async function messageChart(
     (dated) => dated.log.decoded?.samples && formatOf(dated) === format && !merged.has(dated.log.uri),
   );
   const leftOut = new Set(tooLarge.map(nodeOf));
+  const examples = new Map<string, MessageInLog>();
   for (const [node, logs] of Map.groupBy(sources, nodeOf))
     await withFilter({ like: [template] }, logs, snapshot, async (filter) => {
       const onUnreadable = (): void => void leftOut.add(node);
       for await (const batch of mergedRecords(logs, span, filter, { signal, onUnreadable })) {
         for (const { at, record } of batch) addTo(points, node, { at, quantity: mainQuantity(record) });
+        const [first] = batch;
+        if (first && !examples.has(node))
+          examples.set(node, {
+            files: logs.filter((log) => formatOf(log) === formatOf(first.source)),
+            record: first.record,
+          });
         if (filter.counts.kept <= MAX_POINTS) continue;
         leftOut.add(node);
         points.delete(node);
@@ -51,14 +61,23 @@ export async function messageChart(
     });
   const quantities = [...points.values()].flat().map(({ quantity }) => quantity);
   const unit = quantities[0]?.unit ?? '';
+  const flood = await highestFlood([...examples.values()], span, snapshot, { signal }).catch(() =>
+    signal?.throwIfAborted(),
+  );
+  const isConstant =
+    quantities.length > 1 && quantities.every((other) => other?.value === quantities[0]?.value);
   const isSum =
-    quantities.some((other) => other?.unit !== unit) || quantities.every((other) => other?.value === 0);
+    Boolean(flood?.leader ?? flood?.spread) ||
+    isConstant ||
+    quantities.some((other) => other?.unit !== unit) ||
+    quantities.every((other) => other?.value === 0);
   const alike = sources.filter((source) => formatOf(source) === format);
   return {
     name: visibleText(template),
     template,
     unit: isSum ? 'times' : unit,
     isSum,
+    ...(flood && isSum && { remark: visibleText(maskerOf(snapshot)(floodText(flood))) }),
     lines: [...points].map(([node, ofNode]) => ({
       node,
       times: packTimes(

@@ -1,3 +1,4 @@
+import { ACTOR_KINDS, actorsIn } from '../../log/actors.ts';
 import { countBelow } from '../../log/bisect.ts';
 import type { Focus } from './focus.ts';
 import { traitsOf } from './messageTraits.ts';
@@ -178,6 +179,14 @@ function spreadFactor({ message: cited }: Observation, all: readonly Observation
   return isRollout ? ROLLOUT_FACTOR : 1;
 }
 
+/** Of the messages of one flood, the one that says best who is behind it ranks highest. */
+export function floodRank({ kind, message: { template } }: Observation): number {
+  if (kind !== 'rate') return 0;
+  if (template.kind === 'session-established') return ACTOR_KINDS.length + 1;
+  const kinds = actorsIn(template.text).map((actor) => ACTOR_KINDS.indexOf(actor.kind));
+  return ACTOR_KINDS.length - Math.min(ACTOR_KINDS.length, ...kinds);
+}
+
 /** Puts first the command, or else the most notable line. Of several changes, that is the one that names most. */
 function toEvent(stretch: readonly SharedObservation[]): UnusualEvent {
   const isCommand = ({ message }: Observation): number => Number(traitsOf(message).activity === 'command');
@@ -185,7 +194,11 @@ function toEvent(stretch: readonly SharedObservation[]): UnusualEvent {
     traitsOf(message).isChange ? message.template.names.toString(2).replaceAll('0', '').length : 0;
   const members = stretch.toSorted(
     (a, b) =>
-      isCommand(b) - isCommand(a) || b.ownWeight - a.ownWeight || namesIn(b) - namesIn(a) || byTime(a, b),
+      isCommand(b) - isCommand(a) ||
+      floodRank(b) - floodRank(a) ||
+      b.ownWeight - a.ownWeight ||
+      namesIn(b) - namesIn(a) ||
+      byTime(a, b),
   ) as [SharedObservation, ...SharedObservation[]];
   return { members, weight: members.reduce((most, { weight }) => Math.max(most, weight), 0) };
 }

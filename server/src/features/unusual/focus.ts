@@ -23,6 +23,7 @@ const RECENT_MS = 120_000;
 /** Ordinary lines are listed from this long before trouble, and for this long around its start and end. */
 const LEAD_MS = 600_000;
 const EDGE_MS = 60_000;
+const RISE_MS = 10_000;
 /** What comes during trouble is more often its effect, and the first trouble may have led to the others. */
 const DURING = 0.5;
 const LATER_TROUBLE = 0.8;
@@ -80,6 +81,11 @@ export class Focus {
   isDuringTrouble(at: number): boolean {
     const end = this.#ends[countBelow(this.starts, at + INCIDENT_TOLERANCE_MS) - 1];
     return end !== undefined && at <= end;
+  }
+
+  /** Whether the user's moment is in a time of high rate, or in the seconds that the rate took to rise. */
+  isMomentIn({ from, to }: Span): boolean {
+    return this.moment !== undefined && from - RISE_MS <= this.moment.to && this.moment.from <= to;
   }
 
   /** Returns how long after a time the next trouble starts. In a typed minute, that may be at its end. */

@@ -20,6 +20,8 @@ export interface MessageTraits {
   readonly isRun: boolean;
   /** Whether it reports a change, or is a command that may have made one. */
   readonly isChange: boolean;
+  /** Whether it is a command that only looks at the host. */
+  readonly isInspection: boolean;
   readonly reach: Reach;
   readonly isError: boolean;
   /** Multiplies the weight of its appearance. With 0, it is never a row. */
@@ -84,6 +86,7 @@ export const traitsOf = cached((message: LoggedMessage): MessageTraits => {
     activity,
     isRun: activity === 'command' || activity === 'job',
     isChange,
+    isInspection: sort === 'inspection',
     reach: reachOf(isSetting, isAction),
     isError: sort === 'exception' || isError(template.level),
     factor: FACTORS[sort],

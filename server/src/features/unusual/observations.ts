@@ -1,4 +1,11 @@
-import { type Deviation, deviationsOf, type Reading } from '../../facts/routine/deviations.ts';
+import type { Citation } from '../../facts/routine/actorCounts.ts';
+import { type FloodSign, floodSignAt } from '../../facts/routine/flood.ts';
+import {
+  type Deviation,
+  deviationsOf,
+  MIN_RATE_BASELINE_MS,
+  type Reading,
+} from '../../facts/routine/deviations.ts';
 import {
   type LoggedMessage,
   type LogMessages,
@@ -16,17 +23,9 @@ import { RATE } from '../../log/templates/periods.ts';
 import { Shape } from '../../log/templates/shape.ts';
 import { INCIDENT_TOLERANCE_MS } from '../../log/tolerances.ts';
 import type { Origin } from '../../workspace/origin.ts';
-import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { identityOf, wordingOf } from '../../facts/routine/acrossLogs.ts';
 import type { Focus, Reach } from './focus.ts';
 import { traitsOf } from './messageTraits.ts';
-
-/** A record, by its first line. */
-export interface Citation {
-  readonly dated: DatedLog;
-  readonly line: number;
-  readonly at: number;
-}
 
 /** Something unusual about one message of one log. */
 export interface Observation {
@@ -37,6 +36,8 @@ export interface Observation {
   readonly count: number;
   /** For a number: its position in the message from 1, its usual value, and the one furthest from that. */
   readonly number?: { readonly measure: number; readonly usual: number; readonly extreme: number };
+  /** For a rate: roughly when it was high. */
+  readonly sign?: FloodSign;
   /** Replaces that of its message. */
   readonly reach?: Reach;
   /** Decides which rows fit. It is no measure of how likely a cause is. */
@@ -76,8 +77,8 @@ const MIN_LEVEL_COUNT = 10;
 /** The words before a number that identifies something, and measures nothing. */
 const BEFORE_IDENTIFIER =
   /(?:\b[a-z]{0,2}id|_id|offset|epoch|generation|version|seq(?:uence)?|index|partition|segment|port|line|number|code|timestamp)\W{1,3}$/i;
-/** A message has a usual rate once it has come for this long. */
-const MIN_RATE_BASELINE_MS = 30_000;
+/** The nearness of a flood that the user asks from. It wins over any earlier one. */
+const MOMENT_IN_FLOOD = 4;
 const MIN_STOP_MS = 20_000;
 /** A message has begun or stopped if its log lacks it for this many times its longest gap. */
 const GAPS = 3;
@@ -127,7 +128,8 @@ export function observe(message: LoggedMessage, surroundings: Surroundings): Loc
   return observed.flatMap((found) => {
     if (!found) return [];
     const { at } = found.citations[0];
-    const nearness = focus.nearness(at, found.reach ?? reach);
+    const nearness =
+      found.sign && focus.isMomentIn(found.sign) ? 1 : focus.nearness(at, found.reach ?? reach);
     if (nearness === 0) return [];
     const isExpected = focus.isDuringTrouble(at) || !(found.kind === 'rate' || reportsTrouble(message));
     const weight =
@@ -251,13 +253,16 @@ function appearance(message: LoggedMessage, { log, focus, burstsOf }: Surroundin
   };
 }
 
-function departure(
-  message: LoggedMessage,
-  { measure, isFall, usual, outliers }: Deviation,
-  focus: Focus,
-): Observation | undefined {
-  const nearnessOf = (reading: Reading): number => focus.nearness(lineOfReading(reading).at);
-  const wanted = outliers.filter((reading) => nearnessOf(reading) > 0);
+function departure(message: LoggedMessage, deviation: Deviation, focus: Focus): Observation | undefined {
+  const { measure, isFall, usual, outliers } = deviation;
+  const nearnessOf = (reading: Reading): number =>
+    measure === RATE && focus.isMomentIn(reading.occurrence)
+      ? MOMENT_IN_FLOOD
+      : focus.nearness(lineOfReading(reading).at);
+  const comparableAfter = measure === RATE ? endOfInitialFlood(message, deviation) : -Infinity;
+  const wanted = outliers.filter(
+    (reading) => reading.occurrence.from > comparableAfter && nearnessOf(reading) > 0,
+  );
   const cited = maxBy(wanted, (reading) => nearnessOf(reading) * (reading === wanted[0] ? 3 : 1));
   const extreme = maxBy(wanted, ({ value }) => (isFall ? -value : value));
   if (!cited || !extreme) return undefined;
@@ -266,10 +271,8 @@ function departure(
   const decades = Math.abs(Math.log10(Math.max(1, extreme.value) / Math.max(1, usual.value)));
   const weight = Math.max(1, Math.min(decades, MAX_DECADES)) * (isLasting ? FACTORS.lastingDeviation : 1);
   if (measure === RATE) {
-    const hasUsualRate = cited.occurrence.from - (message.occurrences[0]?.from ?? 0) >= MIN_RATE_BASELINE_MS;
-    return hasUsualRate
-      ? { kind: 'rate', message, citations: [firstLineOf(cited.occurrence)], count, weight }
-      : undefined;
+    const sign = floodSignAt(cited, deviation, message);
+    return { kind: 'rate', message, citations: [firstLineOf(cited.occurrence)], count, sign, weight };
   }
   const hasLevel = message.count >= MIN_LEVEL_COUNT || decades >= MAX_DECADES;
   if (
@@ -287,6 +290,12 @@ function departure(
     number: { measure, usual: usual.value, extreme: extreme.value },
     weight,
   };
+}
+
+/** A flood with which a message begins has no usual rate to be compared with. */
+function endOfInitialFlood(message: LoggedMessage, deviation: Deviation): number {
+  const { from, to } = floodSignAt(deviation.outliers[0] as Reading, deviation, message);
+  return from - (message.occurrences[0]?.from ?? 0) < MIN_RATE_BASELINE_MS ? to : -Infinity;
 }
 
 /** Returns the part of a message before one of its numbers, which count from 1. */

@@ -1,22 +1,28 @@
 import { t } from '#translate';
 import { formatNameList, formatServerList } from '../../facts/names.ts';
 import { wordingOf } from '../../facts/routine/acrossLogs.ts';
+import type { Citation } from '../../facts/routine/actorCounts.ts';
+import type { Flood } from '../../facts/routine/flood.ts';
+import { floodText } from '../../facts/routine/floodText.ts';
 import { messageLine } from '../../facts/routine/template.ts';
 import { recordOnLine } from '../../files/blockCache.ts';
 import { isFromOtherProgram } from '../../files/logFile.ts';
+import { withoutActors } from '../../log/actors.ts';
 import { only } from '../../log/lists.ts';
 import type { IncidentLine } from '../../protocol/incidents.ts';
 import { quoteLog } from '../../protocol/quoteLog.ts';
-import type { UnusualRow } from '../../protocol/unusual.ts';
+import type { UnusualFlood, UnusualRow } from '../../protocol/unusual.ts';
 import { mapConcurrently } from '../../reading/promises.ts';
 import { clientOfLog } from '../../workspace/clients/clientLog.ts';
+import type { DatedLog } from '../../workspace/clocks/datedLogs.ts';
 import { type Masker, maskerOf } from '../../workspace/masker.ts';
 import { isOnlyServerId, processName } from '../../workspace/processName.ts';
 import { nameOf } from '../../workspace/rotation/rotation.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { serverOf } from '../allLogs/sources.ts';
 import type { SharedObservation, UnusualEvent } from './events.ts';
-import { type Citation, type LocatedObservation, textBefore } from './observations.ts';
+import { isFloodOfActors } from './floods.ts';
+import { type LocatedObservation, textBefore } from './observations.ts';
 import { shortText } from './unusualBlocks.ts';
 
 const MAX_TEXT_LENGTH = 400;
@@ -25,43 +31,74 @@ const MAX_NAMED_HOSTS = 3;
 const MAX_LINES = 3;
 
 /** Reads the lines of an event, and words it. */
-export async function rowOf({ members }: UnusualEvent, snapshot: Snapshot): Promise<UnusualRow> {
+export async function rowOf(
+  { members }: UnusualEvent,
+  measured: Flood | undefined,
+  snapshot: Snapshot,
+): Promise<UnusualRow> {
   const [first] = members;
-  const shown = members.slice(0, MAX_LINES);
+  const mask = maskerOf(snapshot);
+  const shown = members.filter((found) => found === first || !isFloodOfActors(found)).slice(0, MAX_LINES);
+  const start = measured ? (measured.leader?.first ?? measured.first) : first.citations[0];
   const cited = [
-    ...shown.map((found) => ({ found, citation: found.citations[0], count: found.count })),
-    ...shown.flatMap((found) => furtherCitations(found).map((citation) => ({ found, citation, count: 1 }))),
+    { found: first, citation: start, count: measured ? 1 : first.count },
+    ...shown.slice(1).map((found) => ({ found, citation: found.citations[0], count: found.count })),
+    ...(first.kind === 'rate' ? [] : shown).flatMap((found) =>
+      furtherCitations(found).map((citation) => ({ found, citation, count: 1 })),
+    ),
   ].slice(0, MAX_LINES);
-  const lines = await mapConcurrently(
-    cited,
-    1,
-    async ({ found: { message, number }, citation, count: similar }) => {
-      const line = await lineOf(citation, message.template.text);
-      const named =
-        snapshot.forLog(line.uri).ensembleIfBuilt?.addresses.withClientNames(line.text) ?? line.text;
-      return {
-        ...line,
-        ...(named !== line.text && { named }),
-        ...(similar > 1 && !number && { count: similar }),
-      };
-    },
-  );
-  const label = labelOf(first, lines[0]?.text ?? '', maskerOf(snapshot));
+  const lines = await mapConcurrently(cited, 1, async ({ found, citation, count: similar }) => {
+    const line = await lineOf(citation, found.message.template.text);
+    // Without a leader, any line is a bystander's.
+    const hiddenKind = measured && (measured.spread?.kind ?? 'session');
+    const named =
+      isFloodOfActors(found) && !measured?.leader
+        ? withoutActors(mask(line.text), '…', hiddenKind)
+        : (snapshot.forLog(line.uri).ensembleIfBuilt?.addresses.withClientNames(line.text) ?? line.text);
+    return {
+      ...line,
+      ...(named !== line.text && { named }),
+      ...(similar > 1 && !found.number && { count: similar }),
+    };
+  });
+  const firstLine = lines[0] as IncidentLine;
+  const flood = measured && withoutSecret(measured, firstLine.text, mask);
+  const label = flood ? floodText(flood) : labelOf(first, firstLine.text, mask);
   // In a syslog of several hosts, each message begins with its host.
-  const source = (first.origin.isCentral && lines[0]?.text.split(' ', 1)[0]) || sourceOf(first.all, snapshot);
-  const quoted = safeToCut(lines[0] as IncidentLine, snapshot);
+  const source =
+    (first.origin.isCentral && firstLine.text.split(' ', 1)[0]) ||
+    sourceOf(first.all, flood?.files, snapshot);
+  const quoted = safeToCut(firstLine, snapshot);
   return {
     kind: first.kind === 'writer' || first.message.template.kind === 'transaction' ? 'znode' : first.kind,
-    instant: first.citations[0].at,
+    instant: start.at,
     label,
     ...((first.number ?? (first.kind === 'rate' || first.kind === 'stopped')) && { needsLabel: true }),
     source,
-    words: `${source} · ${label} · ${quoteLog(quoted.text)}`,
+    words: `${source} · ${label} · ${quoteLog(isFloodOfActors(first) && !flood?.leader ? (quoted.named ?? quoted.text) : quoted.text)}`,
     text: shortText(quoted),
-    count: members.reduce((sum, { count }) => sum + count, 0),
+    count: flood?.count ?? members.reduce((sum, { count }) => sum + count, 0),
     lines,
+    ...(flood && { flood: toProtocolFlood(flood) }),
   };
 }
+
+/** Leaves out the leader if it is part of a secret in its line. */
+function withoutSecret(flood: Flood, text: string, mask: Masker): Flood {
+  const value = flood.leader?.value ?? '';
+  const { leader: _, ...rest } = flood;
+  return text.includes(value) && !mask(text).includes(value) ? rest : flood;
+}
+
+const toProtocolFlood = ({ from, to, leader, spread, files }: Flood): UnusualFlood => ({
+  from,
+  to,
+  logs: files.map(({ log }) => ({ uri: log.uri })),
+  ...(leader && { most: { kind: leader.kind, value: leader.value, count: leader.during } }),
+  ...(spread && {
+    among: { kind: spread.kind, count: spread.count, ...(spread.atLeast && { atLeast: true }) },
+  }),
+});
 
 /** Masks a line that its row cuts, because the cut may remove what identifies a secret. */
 function safeToCut(line: IncidentLine, snapshot: Snapshot): IncidentLine {
@@ -138,11 +175,15 @@ function labelOf({ kind, number }: SharedObservation, text: string, mask: Masker
 }
 
 /** Names ZooKeeper's logs after their servers, a host's own after that host, and others after their process. */
-function sourceOf(all: readonly LocatedObservation[], snapshot: Snapshot): string {
+function sourceOf(
+  all: readonly LocatedObservation[],
+  countedFiles: readonly DatedLog[] | undefined,
+  snapshot: Snapshot,
+): string {
   const logs = all.map(({ citations }) => citations[0].dated);
   // Every server has each transaction, whichever copy was collected.
   if (all[0]?.message.template.kind === 'transaction') return t('transaction');
-  const nodes = [...new Set(logs.flatMap((dated) => serverOf(dated, snapshot) ?? []))];
+  const nodes = [...new Set((countedFiles ?? logs).flatMap((dated) => serverOf(dated, snapshot) ?? []))];
   const hasPeers = logs.some(({ log }) =>
     snapshot.forLog(log.uri).ensembleIfBuilt?.roster.nodes.some(({ myid = 0 }) => myid > 0),
   );

@@ -6,7 +6,12 @@ import { isWarning } from '../../log/record.ts';
 import type { Focus } from './focus.ts';
 import type { Observation } from './observations.ts';
 
-const START_KINDS = new Set(['process-started', 'banner', 'environment', 'configuration-read']);
+export const START_KINDS: ReadonlySet<string> = new Set([
+  'process-started',
+  'banner',
+  'environment',
+  'configuration-read',
+]);
 /** A process logs its start from this long before one of those messages until this long after it. */
 const BEFORE_START_MS = 10_000;
 const AFTER_START_MS = 20_000;

@@ -11,6 +11,7 @@ import type { TaskControl } from '../../reading/yielder.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { isQuickToFind } from './countLogs.ts';
 import type { UnusualEvent } from './events.ts';
+import { isFloodOfActors } from './floods.ts';
 import type { Focus } from './focus.ts';
 import { isOrdinaryInfo, traitsOf } from './messageTraits.ts';
 import { isOtherAction, relatedPartFor } from './relatedness.ts';
@@ -48,11 +49,12 @@ export async function findStoryRows(
     const minWeight = MIN_SHARE * (near[0]?.weight ?? 0);
     const related = near
       .filter(({ weight }, rank) => rank < MAX_STORY_ROWS || weight >= minWeight)
+      .filter(({ members: [{ message }] }) => !traitsOf(message).isInspection)
       .filter((event) => event === near[0] || mayStillAct(event, focus))
       .filter((event) => !finding.precededBy || !isOtherAction(event, finding))
       .flatMap((event) => relatedPart(event) ?? [])
       .slice(0, MAX_STORY_ROWS)
-      .filter(({ members: [{ message }] }) => !isOrdinaryInfo(message));
+      .filter(({ members: [first] }) => isFloodOfActors(first) || !isOrdinaryInfo(first.message));
     // Of several actions, a reader would take the first for the cause.
     const action = related.find((event) => isOtherAction(event, finding));
     return [

@@ -15,6 +15,8 @@ import { incompleteFileNotes } from '../../workspace/partlyRead.ts';
 import type { Snapshot } from '../../workspace/snapshot.ts';
 import { countLogs, countLogsBefore, type Scope } from './countLogs.ts';
 import { findEvents, type UnusualEvent } from './events.ts';
+import { ordinaryStartTest } from './firstStart.ts';
+import { missingClientNotes, withFloods } from './floods.ts';
 import { Focus, type FocusMoment, troublesOf, type TroubleTime } from './focus.ts';
 import { type LocatedObservation, observe } from './observations.ts';
 import { belongsToOtherFinding, onsetOf } from './otherFindings.ts';
@@ -101,8 +103,8 @@ export async function findUnusual(
       .flatMap((message) => observe(message, surroundings))
       .filter(addsToFindings(log, outageTimes))
       .filter(
-        ({ citations: [{ dated, line }] }) =>
-          dated.log.uri !== at?.uri || at.line === undefined || line < at.line,
+        ({ kind, citations: [{ dated, line }] }) =>
+          kind === 'rate' || dated.log.uri !== at?.uri || at.line === undefined || line < at.line,
       );
     return partial?.has(log) ? found.flatMap(asSeenInPart) : found;
   });
@@ -110,12 +112,15 @@ export async function findUnusual(
   const listsAll = maxRows > MAX_ROWS || (!at && (!hasFault || span.from !== undefined));
   const isOfOther = storyOf && (await belongsToOtherFinding(storyOf, outages, snapshot, control));
   const own = isOfOther ? events.filter((event) => fitsStory(event, focus) && !isOfOther(event)) : events;
-  const listed = listsAll ? own : (choose ?? (at ? nearMoment : nearTrouble))(own, focus);
+  const isOrdinaryStart = ordinaryStartTest(logs, focus);
+  const notable = maxRows > MAX_ROWS || at || choose ? own : own.filter((event) => !isOrdinaryStart(event));
+  const listed = listsAll ? notable : (choose ?? (at ? nearMoment : nearTrouble))(notable, focus);
   const relatedPart = relatedPartFor(faults, snapshot);
-  const rows = await mapConcurrently(listed.slice(0, maxRows), 1, async (event): Promise<UnusualRow> => {
+  const measured = await withFloods(listed.slice(0, maxRows), logs, snapshot, control);
+  const rows = await mapConcurrently(measured, 1, async ({ event, flood }): Promise<UnusualRow> => {
     control.signal?.throwIfAborted();
     return {
-      ...(await rowOf(event, snapshot)),
+      ...(await rowOf(event, flood, snapshot)),
       ...(at && choose && { rank: listed.indexOf(event) }),
       ...(faults.length > 0 && !relatedPart(event) && { elsewhere: true }),
     };
@@ -125,16 +130,17 @@ export async function findUnusual(
     ({ lines: [line] }) => !cited.some((other) => isSameLine(other, line)),
   );
   const shown = [...rows, ...quoted].slice(0, maxRows);
+  const repeats = Math.min(listed.length, maxRows) - measured.length;
   // Any other scope is part of an answer that names them itself.
   const omissions = scope === 'all' ? incompleteFileNotes(snapshot) : [];
   return {
     rows: shown.sort((a, b) => a.instant - b.instant),
-    omitted: events.length + quoted.length - shown.length,
+    omitted: events.length - repeats + quoted.length - shown.length,
     records: logs.flatMap(({ messages }) => messages).reduce((sum, { count }) => sum + count, 0),
     troubles,
     ...(at && { until: at.to }),
     ...(omissions.length > 0 && { omissions }),
-    notes,
+    notes: [...notes, ...missingClientNotes(measured)],
   };
 }
 

@@ -59,7 +59,7 @@ export const labelOfLine = ({ label, lines }: UnusualRow, line: IncidentLine): s
 /** Formats `new · 14 lines` for a row that shows only its first line. */
 function labelOfRow(row: UnusualRow): string {
   const first = row.lines[0] as IncidentLine;
-  return row.count > (first.count ?? 1) && row.kind !== 'number'
+  return row.count > (first.count ?? 1) && row.kind !== 'number' && !row.flood
     ? `${row.label} · ${t('{0} lines', row.count)}`
     : labelOfLine(row, first);
 }
@@ -78,13 +78,26 @@ export function unusualTable(
   const time = (at: number): Cell => ({
     time: style.dateTime(at).slice(start, 'yyyy-mm-dd hh:mm:ss'.length),
   });
-  const cellsOfRow = (row: UnusualRow): Cell[][] =>
-    (style.isFull ? row.lines : row.lines.slice(0, 1)).map((line, index) => [
+  const cellsOfRow = (row: UnusualRow): Cell[][] => {
+    const lines = style.isFull ? row.lines : row.lines.slice(0, 1);
+    const quoteOf = (line: IncidentLine): Cell => ({
+      code: shortText(line),
+      link: linkOf?.(line),
+      tooltip: locationText(line, style),
+    });
+    // A label that says who is a sentence, which would widen its column for all rows.
+    if (row.flood?.most ?? row.flood?.among)
+      return [
+        [time(row.instant), row.source, t('more often'), row.label],
+        ...lines.map((line) => ['', '', line.count ? `${line.count}×` : '', quoteOf(line)]),
+      ];
+    return lines.map((line, index) => [
       index === 0 ? time(row.instant) : '',
       index === 0 ? row.source : '',
       style.isFull ? labelOfLine(row, line) : labelOfRow(row),
-      { code: shortText(line), link: linkOf?.(line), tooltip: locationText(line, style) },
+      quoteOf(line),
     ]);
+  };
   return {
     columns: [t('Time'), t('Where'), t('Unusual'), t('Log text')],
     isDense: true,

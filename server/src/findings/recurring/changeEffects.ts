@@ -89,19 +89,31 @@ export function judgeChanges(instants: readonly number[], observation: Observati
       followsUntestedChange: (instants[index - 1] ?? -Infinity) > last,
     };
     const judge = isExcerpt ? judgeByExcerpts : judgeByRates;
-    const [verdict, verdictWords]: VerdictWithText =
-      at >= end || starts.length === 0 ? ['unknown', ''] : judge(situation);
+    const [verdict, verdictWords] = withoutLogs(at, end) ?? withoutRepeats(starts) ?? judge(situation);
     if (verdict === 'helped' || verdict === 'worse') baselineStart = at;
     const bursts = starts.length < all.length && at < end && t('A burst counts once.');
     return {
       verdict,
-      verdictWords: verdictWords && paragraph([verdictWords, bursts]),
+      verdictWords: paragraph([verdictWords, bursts]),
       observedAfterMs: Math.max(0, Math.min(end, next) - at),
     };
   });
 }
 
 type VerdictWithText = readonly [Change['verdict'], string];
+
+function withoutLogs(at: number, end: number): VerdictWithText | undefined {
+  if (at < end) return undefined;
+  return ['unknown', t('No verdict: the logs end {0} before it. Add later logs.', formatRoughly(at - end))];
+}
+
+const withoutRepeats = (starts: readonly number[]): VerdictWithText | undefined =>
+  starts.length === 0 ? ['unknown', t('No verdict: no fault repeats in these logs.')] : undefined;
+
+const tooFewBefore = (): VerdictWithText => [
+  'unknown',
+  t('No verdict: the logs show too few occurrences before it. Add earlier logs.'),
+];
 
 /** The occurrences before and after one change. */
 interface Situation {
@@ -124,7 +136,7 @@ interface Situation {
 }
 
 function judgeByExcerpts({ before, after, laterCount }: Situation): VerdictWithText {
-  if (before.count === 0) return ['unknown', ''];
+  if (before.count === 0) return tooFewBefore();
   if (after.count > 0)
     return [
       'no-effect',
@@ -132,7 +144,7 @@ function judgeByExcerpts({ before, after, laterCount }: Situation): VerdictWithT
     ];
   return laterCount > 0
     ? ['no-effect', t('Did not end it: it happened again after the next change.')]
-    : ['unknown', ''];
+    : ['unknown', t('No verdict: excerpts cannot show that it stopped. Add the whole server logs.')];
 }
 
 function judgeByRates(situation: Situation): VerdictWithText {
@@ -153,7 +165,7 @@ function judgeByRates(situation: Situation): VerdictWithText {
   const isStillFrequent = chanceOfAtMost(before.count, total, 1 - shareIfRare) <= MAX_CHANCE_OF_QUIET;
   if (before.count > 0 && factor > 1 / MIN_FACTOR && isStillFrequent)
     return ['no-effect', t('No effect: {0}.', counts)];
-  if (before.count < MIN_OCCURRENCES_BEFORE) return ['unknown', ''];
+  if (before.count < MIN_OCCURRENCES_BEFORE) return tooFewBefore();
   if (situation.lookalikeCount > 0)
     return ['unknown', t('{0}, but the server also dropped out in a similar way.', counts)];
   if (after.ms === 0) return ['unknown', t('The logs do not show the server in service after it.')];
@@ -216,7 +228,7 @@ function judgeWithoutOccurrences({
           formatRoughly(Math.max(1000, neededMs - after.ms)),
         ),
       ]
-    : ['unknown', ''];
+    : ['unknown', t('No verdict: the next change came too soon.')];
 }
 
 function waitForHoursText({ from, lengthMs, isWeekdays }: ActiveHours, missingMs: number): string {

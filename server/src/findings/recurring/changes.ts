@@ -17,12 +17,17 @@ import { mostCommonZone } from '../clusterHistory.ts';
 import { isOrderlyRestart } from '../harm.ts';
 import { paragraph } from '../sentences.ts';
 import { judgeChanges, type Observation } from './changeEffects.ts';
+import { type CountedPeriod, countPeriods, figuresWith } from './changeFigures.ts';
 
 /**
  * A change that an operator made, found in their notes or in the logs. For a change from notes, `logged`
  * describes the difference that the logs show afterwards.
  */
-export type FoundChange = DatedChange & { readonly logged?: string };
+export type FoundChange = DatedChange & {
+  readonly logged?: string;
+  /** Set for the first step of a change. */
+  readonly periods?: readonly [before: CountedPeriod, after: CountedPeriod];
+};
 
 /** A change in the notes and one in the logs count as the same if they are within this time of each other. */
 const SAME_CHANGE_MS = 120_000;
@@ -59,7 +64,7 @@ export async function findChanges(
     else logged.push({ uri, line, at, words: text });
   }
   const masked = (text: string): string => (snapshot.settings.masksSecrets ? maskSecrets(text) : text);
-  return [...fromNotes, ...logged]
+  const changes = [...fromNotes, ...logged]
     .filter(({ at }) => at >= Math.max(span.from, requestedSpan.from) && at <= requestedSpan.to)
     .sort((a, b) => a.at - b.at)
     .map((change) => ({
@@ -68,7 +73,24 @@ export async function findChanges(
       ...(change.heading && { heading: masked(change.heading) }),
       title: masked(change.title ?? change.logged ?? change.words),
     }));
+  const steps = firstStepsOf(changes);
+  const periods =
+    steps.length > 0
+      ? await countPeriods(
+          steps.map(({ at }) => at),
+          requestedSpan,
+          cluster,
+        )
+      : [];
+  return changes.map((change) => {
+    const index = steps.indexOf(change);
+    const [before, after] = periods.slice(index);
+    return index >= 0 && before && after ? { ...change, periods: [before, after] } : change;
+  });
 }
+
+const firstStepsOf = (changes: readonly FoundChange[]): FoundChange[] =>
+  changes.filter(({ at }, index) => at - (changes[index - 1]?.at ?? -Infinity) > MAX_COMMAND_GAP_MS);
 
 /** Merges the same change on several servers into one, which has the time of the first. */
 function mergeRollingChanges(
@@ -106,21 +128,15 @@ export function withChangeEffects(
   const subject =
     mainRecurrence && recurrences.length > 1 && t('This counts only: {0}.', mainRecurrence.title);
   // Only the first step of each change is judged.
-  const firstSteps = changes
-    .filter(({ at }, index) => {
-      const previous = changes[index - 1];
-      return !previous || at - previous.at > MAX_COMMAND_GAP_MS;
-    })
-    .map(({ at }) => at);
+  const firstSteps = firstStepsOf(changes).map(({ at }) => at);
   const analysed = {
     from: isTruncated ? (incidents[0]?.from ?? requestedSpan.from) : requestedSpan.from,
     to: requestedSpan.to,
   };
-  const judgements = judgeChanges(
-    firstSteps,
-    observationOf(occurrencesOf(mainRecurrence), incidents, history, analysed),
-  );
-  return changes.flatMap(({ at, host, words, ...location }) => {
+  const observation = observationOf(occurrencesOf(mainRecurrence), incidents, history, analysed);
+  const judgements = judgeChanges(firstSteps, observation);
+  const figuresOf = figuresWith(incidents, isTruncated ? analysed.from : -Infinity, history);
+  return changes.flatMap(({ at, host, words, periods, ...location }) => {
     const before = firstIndexWhere(incidents, (each) => each.from >= at);
     const description =
       host === undefined
@@ -135,7 +151,8 @@ export function withChangeEffects(
           before,
           after: incidents.length - before,
           ...judgement,
-          verdictWords: judgement.verdictWords && paragraph([judgement.verdictWords, subject]),
+          verdictWords: paragraph([judgement.verdictWords, at < observation.end && subject]),
+          ...(periods && { figures: { before: figuresOf(periods[0]), after: figuresOf(periods[1]) } }),
         }
       : [];
   });

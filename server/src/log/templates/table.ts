@@ -47,7 +47,7 @@ const MAX_PERIODS = 128;
 /** The budget for a log of a few MB. */
 export const PERIOD_BUDGET = 8_000;
 /** The rate of a template is about the number of its records in this much of the past. */
-const RATE_MS = 20_000;
+export const RATE_MS = 20_000;
 
 interface OpenTemplate extends Template {
   /** The length of its periods. It doubles whenever they become too many. */

@@ -28,6 +28,8 @@ export interface SessionMentions {
   /** Undefined if no line that names it has a timestamp. */
   readonly first: SessionMention | undefined;
   readonly last: SessionMention | undefined;
+  /** That of its client, if a line has it. */
+  readonly address: string | undefined;
 }
 
 /** When a server took the role in which it created a session. The session id's timestamp dates from then. */
@@ -131,11 +133,13 @@ export class SessionCatalogue {
     let lines = 0;
     let first: SessionMention | undefined;
     let last: SessionMention | undefined;
+    let address: string | undefined;
     for (const { log, clock, table } of this.#tablesFor(id)) {
       const sighting = table.get(id);
       if (!sighting) continue;
       logs++;
       lines += sighting.lines;
+      address ??= sighting.address;
       const toMention = ({ stamp, line, byteOffset }: DatedLine): SessionMention | undefined =>
         Number.isFinite(stamp) ? { uri: log.uri, line, byteOffset, at: clock.toInstant(stamp) } : undefined;
       const begins = toMention(sighting.first);
@@ -143,7 +147,7 @@ export class SessionCatalogue {
       if (begins && (!first || begins.at < first.at)) first = begins;
       if (ends && (!last || ends.at > last.at)) last = ends;
     }
-    return logs === 0 ? undefined : { logs, lines, first, last };
+    return logs === 0 ? undefined : { logs, lines, first, last, address };
   }
 
   /** The tables that may have a session. */

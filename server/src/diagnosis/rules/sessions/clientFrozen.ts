@@ -79,10 +79,10 @@ export const clientFrozen: Rule = {
     return {
       certainty,
       guess: {
-        label: t('Noticed late'),
+        label: t('No contact with ZooKeeper'),
         text: line.ms
           ? t('the client reported {0} without an answer', formatDuration(line.ms))
-          : t('even an immediate reconnect came too late'),
+          : t('the client had no contact with ZooKeeper for longer than its session timeout'),
         suspects: t('a pause of the client or its host, or a network fault'),
       },
       servers: [],
