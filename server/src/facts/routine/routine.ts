@@ -86,6 +86,9 @@ const WORK_KINDS = new Set([
 export const announcesWork = (kind: string, message: string): boolean =>
   WORK_KINDS.has(kind) && !PROBE.test(message);
 
+/** Whether a server logs this kind of message in ordinary work. */
+export const isRoutineKind = (kind = ''): boolean => ROUTINE_KINDS.has(kind);
+
 export const isFromTerminal = (text: string): boolean => TERMINAL.test(text);
 
 export const isFromClientLibrary = (text: string): boolean => CLIENT_CLASS.test(text);

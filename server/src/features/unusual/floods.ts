@@ -2,7 +2,7 @@
 import { identityOf } from '../../facts/routine/acrossLogs.ts';
 import { type Flood, measureFlood } from '../../facts/routine/flood.ts';
 import type { LoggedMessage, LogMessages } from '../../facts/routine/logMessages.ts';
-import { ROUTINE_KINDS } from '../../formats/zookeeper/catalogue/kinds.ts';
+import { isRoutineKind } from '../../facts/routine/routine.ts';
 import { actorsIn } from '../../log/actors.ts';
 import { noClientAddressText } from '../../protocol/session.ts';
 import type { TaskControl } from '../../reading/yielder.ts';
@@ -62,8 +62,7 @@ function explains({ flood: better }: MeasuredEvent, { event, flood }: MeasuredEv
   if (!better || !flood || flood.from > better.to || flood.to < better.from) return false;
   if (!flood.files.some((file) => better.files.includes(file))) return false;
   if (flood.leader) return flood.leader.value === better.leader?.value;
-  const { kind = '' } = event.members[0].message.template;
-  return better.opensSessions && ROUTINE_KINDS.has(kind);
+  return better.opensSessions && isRoutineKind(event.members[0].message.template.kind);
 }
 
 /** Whether a measured flood has the records of another event. */
