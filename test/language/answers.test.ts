@@ -73,7 +73,7 @@ describe('the sample incident in Chinese', () => {
     const text = await runInChinese('incidents', '.');
     assert.deepEqual(text.match(/^[\d#].*$/gm), [
       '2 次故障 · 5 台服务器 · 2023-10-25 · 时间按 +08:00',
-      '#1  14:17:38  服务器 8 停顿了 12.9 s（Full GC）。',
+      '#1  14:17:38  服务器 8（zk-8-node-141）停顿了 12.9 s（Full GC）。',
       '#2  14:42:07  服务器 8 因丢包与服务器 9 的连接断开。',
     ]);
     assert.match(
@@ -91,7 +91,7 @@ describe('the sample incident in Chinese', () => {
   Exception when following the leader · java.net.SocketTimeoutException: Read timed out
 
 发生了什么
-  服务器 8 因丢包与服务器 9 的连接断开。
+  服务器 8（zk-8-node-141）因丢包与服务器 9（zk-9-node-143）的连接断开。
   影响  ZooKeeper 未失去 quorum。~13 s 后，服务器 8 重新加入。
   leader 为服务器 9。
 

@@ -39,6 +39,9 @@ const patternOf = (text: string, ...values: string[]): string =>
     .map((part, index) => `${values[index - 1] ?? ''}${RegExp.escape(part)}`)
     .join('');
 
+/** Chinese has a space after a number, and none after its own brackets. */
+const withoutSpaceAfterBracket = (text: string): string => text.replaceAll('） ', '）');
+
 function namerFor(hosts: readonly ServerHost[]): Namer {
   const unnamed = new Map(hosts.map(({ myid, host }) => [String(myid), host]));
   const number = String.raw`\d+(?: ?[(（](?:leader|follower|observer)[)）])?`;
@@ -46,7 +49,7 @@ function namerFor(hosts: readonly ServerHost[]): Namer {
   const pair = patternOf(t('servers {0}', t('{0} and {1}', '\0', '\0')), number, number);
   const single = patternOf(t('server {0}', '\0'), number);
   const mentionOf = (pattern: string): RegExp =>
-    new RegExp(String.raw`“[^”]*”?|(?<![\w(（])(?:${pattern})(?![\w']|[.:]\d)`, 'gi');
+    new RegExp(String.raw`“[^”]*”?|(?<![\w(（])(?:${pattern})(?![\w']|[.:]\d) ?`, 'gi');
   const inHeadline = mentionOf(`${pair}|${single}`);
   const elsewhere = mentionOf(single);
   const numbers = new RegExp(number, 'g');
@@ -61,7 +64,9 @@ function namerFor(hosts: readonly ServerHost[]): Namer {
     text.replace(place ? inHeadline : elsewhere, (found, at: number) =>
       found.startsWith('“')
         ? found
-        : found.replace(numbers, (written) => withHost(written, text.slice(at + found.length))),
+        : withoutSpaceAfterBracket(
+            found.replace(numbers, (written) => withHost(written, text.slice(at + found.length))),
+          ),
     );
 }
 

@@ -161,7 +161,7 @@ In time order
   −7.490 s  server 2  Exception when following the leader · java.io.EOFException  (servers 1 and 2 lost the connection to the leader · zk-2/zookeeper.log:6)
   +2.000 s  server 2  LEADING  (server 2 became the leader · zk-2/zookeeper.log:9)
 At this moment
-  server 1  zk-1 · looking → follower  +2.000 s  (zk-1/zookeeper.log:9)
+  server 1  zk-1 · looking → follower  nothing else stands out  (zk-1/zookeeper.log:9)
 …`,
     ],
     [

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { ActorCounts, type Citation } from '../../../server/src/facts/routine/actorCounts.ts';
 import { messageTemplate } from '../../../server/src/facts/routine/template.ts';
@@ -6,6 +8,8 @@ import { messageChart } from '../../../server/src/features/timeline/messageChart
 import { findUnusual } from '../../../server/src/features/unusual/unusual.ts';
 import { actorsIn } from '../../../server/src/log/actors.ts';
 import type { UnusualRow } from '../../../server/src/protocol/unusual.ts';
+import { localAssistant } from '../../support/assistant.ts';
+import { javaConnects, kafkaLog } from '../../support/clientLogs.ts';
 import type { Files } from '../../support/diagnosis.ts';
 import { LogFolder } from '../../support/logFolder.ts';
 import { randomFrom, wordFrom } from '../../support/noisyLogs.mjs';
@@ -89,6 +93,28 @@ describe('a flood of sessions', () => {
   it('is found by Correlate in logs that are compared only in part', async () => {
     const large = serversWithOpeners([...STEADY_CLIENTS, ['10.1.0.77', 10, 150, 240]]);
     assert.match((await cli(large, 'correlate', '--at', '10:03:50')).out, /10\.1\.0\.77 opened 9,000 of/);
+  });
+
+  it('names the application whose log has the sessions, in place of an address', async () => {
+    const servers = serversWithOpeners([...STEADY_CLIENTS, NOISY], false);
+    const inFlood = /(10:0(?:2:[3-5]|3:[0-2])\d),\d\d0 .* session (0x\w+)/g;
+    const sessions = [...Object.values(servers).join('').matchAll(inFlood)].sort();
+    const log = kafkaLog(...sessions.map(([, time = '', id]) => javaConnects(time, id)));
+    const { out, err } = await cli({ ...servers, 'billing/server.log': log }, 'unusual');
+    assert.match(out, /servers 1, 2 and 3 +more often +billing is in 1,2\d\d of 1,2\d\d such lines/);
+    assert.doesNotMatch(err, /Send cons/);
+  });
+
+  it('is in the report, and in the answers of the tools', async () => {
+    const { path } = new LogFolder(files);
+    await runCli(['report', '.', '--zone', 'UTC', '--output', 'out.md'], { cwd: path });
+    const assistant = localAssistant([path, '--zone', 'UTC']);
+    for (const text of [
+      readFileSync(join(path, 'out.md'), 'utf8').replaceAll('\\', ''),
+      (await assistant.call('unusual')).text,
+      (await assistant.call('correlate', { at: '10:03:00' })).text,
+    ])
+      assert.match(text, /10\.1\.0\.77 opened 1,200 of/);
   });
 
   it('is drawn as a rate, with its client', async () => {

@@ -4,11 +4,13 @@ import { mostCommonZone } from '../../findings/clusterHistory.ts';
 import { incidents } from '../../findings/list/incidents.ts';
 import { markLogText, toAssistantRows } from '../../output/assistant.ts';
 import { findingBlocks } from '../../output/findingBlocks.ts';
+import { withHosts } from '../../output/hostNames.ts';
 import { answerHeading, outputStyleFor } from '../../output/incidentBlocks.ts';
 import { prepareForDisplay } from '../../output/prepareForDisplay.ts';
 import { isOutsideLogs, otherNotes } from '../../protocol/incidents.ts';
 import { incompleteTexts } from '../../protocol/omissions.ts';
 import { hasKnownLines, noKnownLinesText } from '../explain/explain.ts';
+import { serverHostsOf } from '../../workspace/nodes/serverHosts.ts';
 import { joinWithinLimit, limitedNotes, untrustedTextNote } from './answerText.ts';
 import { type ToolInput, numberArgument, parseTimeRange, stringArgument } from './input.ts';
 import { type ToolContext, finishReading, unreadNote } from './toolContext.ts';
@@ -34,7 +36,7 @@ export async function incidentsAnswer(context: ToolContext, input: ToolInput): P
     : { ...answer, incidents: all.map((incident) => ({ ...incident, lines: [] })) };
   const style = outputStyleFor(zone, context.names.nameOf);
   const skip = numberArgument(input, 'skip') ?? 0;
-  const allRows = toAssistantRows(findingBlocks(shown, style));
+  const allRows = toAssistantRows(withHosts(findingBlocks(shown, style), serverHostsOf(snapshot)));
   if (all.length === 1) allRows.push(...trafficFigureRows(all[0], style));
   if (skip > 0 && skip >= allRows.length)
     throw new CannotAnswer(t('The answer has only {0} entries.', allRows.length));

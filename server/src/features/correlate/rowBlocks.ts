@@ -92,14 +92,15 @@ export function serverBlocks(
     ({ isListed, log }) => !style.isTerminal || !isListed || log?.remark,
   );
   const rows = open.map((row) => {
-    const { name, host, member, uri, log, line, status } = row;
+    const { name, host, member, uri, log, line } = row;
     // Beside a known cause, a server's ordinary line only happens to be the nearest.
     const isIncidental = isExplained && servers.some((server) => server === row) && isOrdinary(row);
+    const status = row.status ?? (isIncidental ? t('nothing else stands out') : undefined);
     return [
       name || (log?.format === 'zookeeper' ? t('server unknown') : ''),
       [host, member && rolesText(member)].filter(Boolean).join(' · '),
       { time: line && !status ? formatDelta(line.deltaMs) : '' },
-      line && !status && !isIncidental ? textCell(line, style) : markedReason(status ?? ''),
+      line && !status ? textCell(line, style) : markedReason(status ?? ''),
       notesCell(
         !status && log && markReason(log, answer),
         log?.remark,
