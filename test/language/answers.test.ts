@@ -105,9 +105,9 @@ describe('the sample incident in Chinese', () => {
 
 此刻
   服务器 9  zk-9-node-143 · leader    +0.016 s  Unexpected exception causing shutdown while sock still open · java.net.SocketTimeoutException: Read timed out  (关于服务器 8 · zk-9-node-143/zookeeper.log:559)
-  服务器 2  zk-2-node-96 · follower   +0.314 s    (zk-2-node-96/zookeeper.log:322)
-  服务器 3  zk-3-node-97 · follower   −0.651 s    (zk-3-node-97/zookeeper.log:310)
-  服务器 7  zk-7-node-109 · follower  −5.339 s    (zk-7-node-109/zookeeper.log:301)
+  服务器 2  zk-2-node-96 · follower             其余未见异常  (zk-2-node-96/zookeeper.log:322)
+  服务器 3  zk-3-node-97 · follower             其余未见异常  (zk-3-node-97/zookeeper.log:310)
+  服务器 7  zk-7-node-109 · follower            其余未见异常  (zk-7-node-109/zookeeper.log:301)
   … 7 个其他日志 (--all 可列出全部)
 
 处理建议  …
