@@ -123,8 +123,9 @@ describe('a flood', () => {
     context.after(() => (process.stdout.isTTY = isTTY));
     process.stdout.isTTY = true;
     const { out, err } = await runCli(args, { cwd });
-    assert.deepEqual(out.replace(/^.*WARN +/, '').split('\n'), [
-      '[6x, until 10:01:05] Dial',
+    assert.deepEqual(out.split('\n'), [
+      '── 2026-03-02 UTC ──',
+      '10:01:00.000  1  WARN   [6x, until 10:01:05] Dial  (zk-1/zookeeper.log:6)',
       '    java.io.IOException: Refused',
       '    Caused by: java.io.EOFException',
       '',
