@@ -54,7 +54,9 @@ export default async (open) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await workbench.clickTreeRow('Incidents', pause.label);
   const incidentPage = workbench.webview();
-  await incidentPage.getByRole('heading', { name: 'Server 8 paused for 12.9 s (Full GC)' }).waitFor();
+  await incidentPage
+    .getByRole('heading', { name: 'Server 8 (zk-8-node-141) paused for 12.9 s (Full GC)' })
+    .waitFor();
   assert.equal(await page.locator('[role="tree"][aria-label="Incidents"]:focus').count(), 1);
   await assertInView(incidentPage.locator('h2:text-is("What to do") + table'), 'the whole advice');
   await workbench.screenshot('incident-page');
@@ -98,8 +100,10 @@ export default async (open) => {
   await workbench.screenshot('summary-page');
 
   // A headline leads to its incident.
-  await incidentPage.getByRole('link', { name: 'Server 8 paused for 12.9 s' }).click();
-  await incidentPage.getByRole('heading', { name: 'Server 8 paused for 12.9 s', level: 1 }).waitFor();
+  await incidentPage.getByRole('link', { name: 'Server 8 (zk-8-node-141) paused for 12.9 s' }).click();
+  await incidentPage
+    .getByRole('heading', { name: 'Server 8 (zk-8-node-141) paused for 12.9 s', level: 1 })
+    .waitFor();
   // The rows that decide nothing are folded.
   await incidentPage.locator('summary', { hasText: 'All evidence' }).click();
   await workbench.followLink(

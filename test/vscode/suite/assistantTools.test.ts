@@ -21,7 +21,7 @@ describe('Tools for assistants', function () {
     });
     const [part] = content;
     assert.ok(part instanceof vscode.LanguageModelTextPart);
-    assert.match(part.value, /Server 8 paused for 12\.9 s \(Full GC\)/);
+    assert.match(part.value, /Server 8 \(zk-8-node-141\) paused for 12\.9 s \(Full GC\)/);
   });
 
   it('are left out in an editor that lacks their API', () => {

@@ -64,7 +64,7 @@ describe('Incidents', function () {
     });
     assert.match(
       page.body,
-      /^<h1>Server 8 paused for 12\.9 s \(Full GC\)<\/h1>[^]*<td>ZooKeeper kept its quorum\. [^]*Evidence[^]*What to do[^]*<svg/,
+      /^<h1>Server 8 \(zk-8-node-141\) paused for 12\.9 s \(Full GC\)<\/h1>[^]*<td>ZooKeeper kept its quorum\. [^]*Evidence[^]*What to do[^]*<svg/,
     );
     await until('its tab', () => vscode.window.tabGroups.activeTabGroup.activeTab?.label === page.title);
     await vscode.commands.executeCommand('logLens.openEvidence', cause.at);
@@ -97,7 +97,7 @@ describe('Incidents', function () {
     const text = new TextDecoder().decode(await vscode.workspace.fs.readFile(page));
     assert.match(
       text,
-      /<h1>Server 8 paused for 12\.9 s \(Full GC\)<\/h1>[^]*<td>ZooKeeper kept its quorum\. Server 8 rejoined 0\.2 s after it resumed/,
+      /<h1>Server 8 \(zk-8-node-141\) paused for 12\.9 s \(Full GC\)<\/h1>[^]*<td>ZooKeeper kept its quorum\. Server 8 rejoined 0\.2 s after it resumed/,
     );
     await vscode.workspace.fs.delete(page);
   });
