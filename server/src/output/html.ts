@@ -251,7 +251,7 @@ ol { margin: 0; padding-left: 1.3em; } pre { margin: .15rem 0 .3rem; padding: .1
 .dense thead { position: absolute; clip-path: inset(50%); } .dense td { padding-block: .1rem; border: 0; }
 .dense td:not(:last-child) { width: 1%; white-space: nowrap; } .dense td:nth-child(-n+2) { color: var(--soft); }
 .dense td:nth-child(2) { max-width: 18em; overflow: hidden; text-overflow: ellipsis; }
-.dense td:last-child:not([title]) { color: var(--still); font-weight: 600; }
+.dense td:last-child:not([title], .phrases) { color: var(--still); font-weight: 600; }
 h1 + p { color: var(--soft); margin-top: -.5rem; } details { margin-top: 2rem; } summary { cursor: pointer; font-weight: 600; }
 @page { margin: 14mm; } @media print { html { font-size: 12.5px; } body { margin: 0; padding: 0; } }
 `;

@@ -126,6 +126,7 @@ describe('a flood of sessions', () => {
     const chart = await messageChart({ template, uri }, { from: 0, to: 2 * START }, snapshot, {});
     assert.equal(chart.isSum, true);
     assert.match(chart.remark ?? '', /^10\.1\.0\.77 opened 1,200 of/);
+    assert.equal(chart.remark, (await floodRows(files))[0]?.label);
   });
 });
 

@@ -37,6 +37,8 @@ export interface Flood extends Span, Attribution {
 const EDGE_MS = MINUTE_MS;
 /** This much of the time before a flood shows what is usual for each actor. */
 const BASELINE_MS = 5 * MINUTE_MS;
+/** A flood begins and ends where it has this share of its mean rate. */
+const EDGE_SHARE = 0.1;
 const MAX_KNOWN_SHAPES = 20_000;
 /** This many records of a flood show whether its sessions are new. */
 const SESSION_SAMPLE = 1_000;
@@ -112,7 +114,7 @@ const sessionIn = (message: string): string =>
 const baselineStart = ({ activeTime }: LogMessages, from: number): number =>
   Math.max(from - BASELINE_MS, activeTime.start);
 
-/** Finds the flood of the message itself, and widens it to those of its like, which have their own usual rates. */
+/** Finds the flood of the message itself, and then its extent among its like in all logs, which have their own usual rates. */
 async function findSpan(
   sign: FloodSign,
   cited: LogMessages,
@@ -123,21 +125,24 @@ async function findSpan(
   const own = await findSurge(sign, perMs, (window, visit) =>
     reader.read(cited, window, (citation, likeness) => likeness === 'same' && visit(citation)),
   );
-  if (!own) return undefined;
-  let { from, to } = own;
-  for (const log of logs.filter((other) => other !== cited || reader.hasSeenAlike)) {
+  if (!own || (logs.length === 1 && !reader.hasSeenAlike)) return own && { from: own.from, to: own.to };
+  // Every log gets the same test, so that the answer does not depend on which of them showed the flood.
+  const edgePerMs = Math.max(perMs, (EDGE_SHARE * own.excess) / Math.max(RATE_MS, own.to - own.from));
+  let from = Infinity;
+  let to = -Infinity;
+  for (const log of logs) {
     const before = { from: baselineStart(log, own.from), to: own.from - 1 };
     let usualCount = 0;
     await reader.read(log, before, () => usualCount++);
     const usualPerMs = usualCount / Math.max(1, before.to - before.from);
-    const surge = await findSurge(own, perMs + 2 * usualPerMs, (window, visit) =>
+    const surge = await findSurge(own, edgePerMs + 2 * usualPerMs, (window, visit) =>
       reader.read(log, window, visit),
     );
     if (!surge || surge.to < own.from || surge.from > own.to) continue;
     from = Math.min(from, surge.from);
     to = Math.max(to, surge.to);
   }
-  return { from, to };
+  return from <= to ? { from, to } : { from: own.from, to: own.to };
 }
 
 /** Finds the stretch of records near a span that most exceeds a rate. It reads on for as long as that lasts. */
@@ -145,7 +150,7 @@ async function findSurge(
   near: Span,
   perMs: number,
   read: (window: Span, visit: (citation: Citation) => void) => Promise<void>,
-): Promise<Span | undefined> {
+): Promise<(Span & { readonly excess: number }) | undefined> {
   const best = { from: 0, to: -Infinity, excess: 0 };
   const open = { from: 0, to: -Infinity, excess: 0 };
   const add = ({ at }: Citation): void => {
@@ -161,7 +166,7 @@ async function findSurge(
     window = { from: window.to + 1, to: 2 * window.to - near.from };
     await read(window, add);
   }
-  return best.excess >= perMs * RATE_MS ? { from: best.from, to: best.to } : undefined;
+  return best.excess >= perMs * RATE_MS ? best : undefined;
 }
 
 /** A message that is `alike` differs only in its actors. */

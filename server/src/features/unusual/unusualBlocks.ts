@@ -88,7 +88,7 @@ export function unusualTable(
     // A label that says who is a sentence, which would widen its column for all rows.
     if (row.flood?.most ?? row.flood?.among)
       return [
-        [time(row.instant), row.source, t('more often'), row.label],
+        [time(row.instant), row.source, t('more often'), { text: row.label }],
         ...lines.map((line) => ['', '', line.count ? `${line.count}×` : '', quoteOf(line)]),
       ];
     return lines.map((line, index) => [
