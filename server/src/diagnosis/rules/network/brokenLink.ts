@@ -14,7 +14,7 @@ import {
 import { timedOutAtBothEnds } from '../../../facts/links/warnLogs.ts';
 import { formatServerList } from '../../../facts/names.ts';
 import { findCausingPause } from '../../../facts/pauses/causingPause.ts';
-import { loggedPausesOf, noticedAtOnce } from '../../../facts/pauses/serverPauses.ts';
+import { noticedAtOnce, pauseUntil } from '../../../facts/pauses/serverPauses.ts';
 import { isInOwnLog, type ServerOutage } from '../../../facts/state/outages/outages.ts';
 import { findCausingSlowFsync } from '../../../facts/storage/slowFsync.ts';
 import { type Instant, overlapMs, shift } from '../../../log/instant.ts';
@@ -45,16 +45,17 @@ export async function findTimedOutLink(
 ): Promise<{ readonly [Key in 'leader' | 'lost']: NonNullable<LeaderLink[Key]> } | undefined> {
   const { leader, lost, leaderTimeout } = leaderLinkOf(outage, cluster);
   if (!leader || !lost || !leaderTimeout || noticedAtOnce(outage.server, leaderTimeout)) return undefined;
-  if (await wasPausedBefore(leaderTimeout.at, leader)) return undefined;
+  if (await wasPausedBefore(leaderTimeout.at, leader, cluster)) return undefined;
   // Warnings alone do not show that the server ran, unless it timed out too.
   if (!isInOwnLog(outage) && !(await timedOutAtBothEnds(outage, cluster))) return undefined;
   return (await mayBeNetwork(outage, cluster)) ? { leader, lost } : undefined;
 }
 
-/** A server that was paused for most of a timeout logs that timeout as it resumes, whatever the network did. */
-async function wasPausedBefore(timedOutAt: Instant, server: Server): Promise<boolean> {
+/** A server that was paused or frozen for most of a timeout logs that timeout as it resumes, whatever the network did. */
+async function wasPausedBefore(timedOutAt: Instant, server: Server, cluster: Cluster): Promise<boolean> {
   const wait = { from: shift(timedOutAt, -server.timeoutMs), to: timedOutAt };
-  return (await loggedPausesOf(server, wait)).some((pause) => overlapMs(pause, wait) > server.timeoutMs / 2);
+  const pause = await pauseUntil(timedOutAt, server, cluster);
+  return pause !== undefined && overlapMs(pause, wait) > server.timeoutMs / 2;
 }
 
 /** The measured traffic between a server and the peer that it lost. */
