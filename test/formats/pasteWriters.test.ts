@@ -134,6 +134,19 @@ describe('our own output', () => {
     }
   });
 
+  it('of merge in a terminal gives its servers and its day', async () => {
+    const screen = [
+      '── 2026-03-02 +08:00 ──',
+      '10:00:20.105  3     WARN   ******* GOODBYE /10.0.0.1:40100 ********  (node-a/zookeeper.log:3)',
+      '10:00:20.130  1     WARN   Exception when following the leader  (node-b/zookeeper.log:1)',
+      '    java.io.EOFException',
+    ].join('\n');
+    assert.match(
+      await run(['merge', '-'], screen),
+      /02:00:20.105 UTC +node-a · stdin:2 +WARN +\*+ GOODBYE \S+ \*+\n.* node-b · stdin:3 .*leader\n +java.io.EOF/,
+    );
+  });
+
   it('of Copy gives its servers and its day', async () => {
     const copied = [
       '### 2026-03-02 23:59:59.900 +08:00 · Dropout',
