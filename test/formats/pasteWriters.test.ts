@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { slowFsync } from '../../server/src/diagnosis/rules/disk/slowFsync.ts';
 import type { Cluster } from '../../server/src/facts/cluster.ts';
@@ -145,6 +146,22 @@ describe('our own output', () => {
       await run(['merge', '-'], screen),
       /02:00:20.105 UTC +node-a · stdin:2 +WARN +\*+ GOODBYE \S+ \*+\n.* node-b · stdin:3 .*leader\n +java.io.EOF/,
     );
+  });
+
+  it('of merge does not count a log without a myid as one more server', async () => {
+    const sample = join(import.meta.dirname, '../../samples/recorded/incident');
+    const { out } = await runCli([
+      'merge',
+      sample,
+      '--from',
+      '17:49:46',
+      '--to',
+      '17:49:54',
+      '--hide-routine',
+    ]);
+    const answer = await run(['incidents', '-'], out);
+    assert.match(answer, /Server 4 stopped responding/);
+    assert.doesNotMatch(answer, /also dropped out/);
   });
 
   it('of Copy gives its servers and its day', async () => {

@@ -53,7 +53,9 @@ export function otherServerSentences(
   )?.server;
   // `dropoutSentences` names the learners that lost their connections together with the first.
   const unnamed = outages.filter(({ dropouts }) => !(dropouts && primary.dropouts));
-  const affected = distinctServers(unnamed).filter((server) => !atFault.has(server) && server !== deposed);
+  const affected = distinctServers(unnamed).filter(
+    (server) => server !== deposed && !atFault.values().some((other) => mayBeSame(server, other)),
+  );
   const repeats = Map.groupBy(differentFaults, ({ server, cause }) => `${server.node} ${cause.id}`);
   const causes = [...repeats.values()].flatMap(([outage = primary, ...later]) => {
     const name = capitalised(serverName(outage.server));
@@ -128,3 +130,7 @@ export function stuckForSameReason(
     verbPhrase: others.length > 0 ? pluralPhraseOf(cause, findings) : cause.verbPhrase,
   };
 }
+
+/** A log that states no myid may be that of a server which only its peers name. */
+const mayBeSame = (a: Server, b: Server): boolean =>
+  a === b || (a.myid === undefined && b.logs.length === 0) || (b.myid === undefined && a.logs.length === 0);
