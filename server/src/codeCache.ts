@@ -1,6 +1,7 @@
 // Runs a bundle with the bytecode that earlier runs left. Node's own compile cache is written before a file has run, so
 // it lacks every function, and compiling those takes a quarter of a short run.
 import { accessSync, constants, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { cachedDataVersionTag, deserialize, serialize } from 'node:v8';
 import { Script } from 'node:vm';
@@ -38,7 +39,11 @@ export function runWithCodeCache(entry: string, { folder, task, maySave }: CodeC
   const tag = cachedDataVersionTag();
   const version = `${process.version} ${tag} ${__dirname} ${statSync(join(__dirname, entry)).ctimeMs}`;
   const path = folder === undefined ? undefined : join(folder, FILE_NAME);
-  let saved = (path && read(path, version)) || { version, cpuMs: new Map(), byFile: new Map() };
+  let saved: SavedCode = (path && read(path, version)) || {
+    version,
+    cpuMs: new Map<string, number>(),
+    byFile: new Map<string, Uint8Array>(),
+  };
   const scripts = new Map<string, Script>();
 
   if (path && maySave) {
@@ -57,11 +62,12 @@ export function runWithCodeCache(entry: string, { folder, task, maySave }: CodeC
     if (saved.byFile.size === 0) makeFolder(dirname(path)).catch(() => undefined);
   }
 
+  const nodeRequire = createRequire(join(__dirname, entry));
   const modules = new Map<string, { exports: unknown }>();
   const load = (name: string): unknown => {
-    if (!name.startsWith('./')) return require(name);
+    if (!name.startsWith('./')) return nodeRequire(name);
     const filename = join(__dirname, name);
-    const loaded = modules.get(name) ?? require.cache[filename];
+    const loaded = modules.get(name) ?? nodeRequire.cache[filename];
     if (loaded) return loaded.exports;
     const code = readFileSync(filename, 'utf8');
     const source = `(function (module, exports, require, __filename, __dirname) {${code}\n})`;

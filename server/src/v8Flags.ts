@@ -23,6 +23,7 @@ export function useShortRunFlags(): void {
   for (const name of BUILT_IN_MODULES) process.getBuiltinModule(name);
   // Flags hold for all threads.
   if (!process.getBuiltinModule('node:worker_threads').isMainThread) return;
-  for (const stream of [process.stdout, process.stderr]) void stream.writable;
+  // Node loads the code of these streams at their first use.
+  for (const name of ['stdout', 'stderr']) Reflect.get(process, name);
   for (const flag of FLAGS) setFlagsFromString(flag);
 }

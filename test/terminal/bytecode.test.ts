@@ -44,7 +44,7 @@ describe('the saved bytecode', () => {
     }
   });
 
-  it('is replaced after an update, and so is the cached answer', async () => {
+  it('is replaced after an update, and so is the cached answer', () => {
     const [cache, installed] = [new LogFolder(), new LogFolder()];
     const dist = dirname(bundle('cli.js'));
     cpSync(dist, installed.at('dist'), { recursive: true, filter: (path) => !path.endsWith('.map') });

@@ -148,12 +148,9 @@ function sortByEventStart(
     .map((line) => {
       const start = starts.find(({ position }) => isSameLine(line, position));
       if (!start) return line;
-      const isMoved = line.instant - start.began > SAME_EVENT_MS;
-      return {
-        ...line,
-        instant: start.began,
-        title: isMoved ? t('{0}, logged at its end', line.title) : line.title,
-      };
+      const { title, instant } = line;
+      const isMoved = title !== undefined && instant - start.began > SAME_EVENT_MS;
+      return { ...line, instant: start.began, ...(isMoved && { title: t('{0}, logged at its end', title) }) };
     })
     .sort((a, b) => Number(a.undated ?? false) - Number(b.undated ?? false) || a.instant - b.instant);
 }

@@ -18,20 +18,25 @@ const COMMON_WORD =
 export function serverHostsOf({ ensembleIfBuilt: ensemble }: Snapshot): ServerHost[] {
   if (!ensemble || ensemble.parts) return [];
   const byMyid = Map.groupBy(ensemble.roster.nodes, ({ myid }) => myid);
+  const hasSiblings = ensemble.roster.nodes.filter(({ logs }) => logs.length > 0).length > 1;
   const hosts = [...byMyid].flatMap(([myid, [node, other]]) => {
-    const host = myid !== undefined && node && !other && hostOf(node, myid);
+    const host = myid !== undefined && node && !other && hostOf(node, myid, hasSiblings);
     return host ? { myid, host } : [];
   });
   return hosts.filter(({ host }) => hosts.filter((other) => other.host === host).length === 1);
 }
 
-function hostOf({ name, addresses, facts }: RosterNode, myid: number): string | undefined {
+function hostOf(
+  { name, addresses, facts }: RosterNode,
+  myid: number,
+  hasSiblings: boolean,
+): string | undefined {
   const ownNames = facts.filter(({ trait, serverId }) => trait === 'host' && serverId === undefined);
   const stated = [...ownNames.map(({ value }) => value), ...addresses]
     .filter((host) => !IP_ADDRESS.test(host))
     .map((host) => host.replace(/\..*/s, ''));
-  // A folder can have any name. Without a number in it, the logs must confirm it.
-  const names = stated.includes(name) || /\d/.test(name) ? [name, ...stated] : stated;
+  // A folder can have any name, such as a ticket's. The logs must confirm it, unless it is one of several with numbers.
+  const names = stated.includes(name) || (hasSiblings && /\d/.test(name)) ? [name, ...stated] : stated;
   return names.find((host) => HOST_NAME.test(host) && !CONTAINER_ID.test(host) && saysMore(host, myid));
 }
 
