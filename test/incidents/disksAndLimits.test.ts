@@ -46,7 +46,7 @@ describe('a disk that stalls', () => {
     assert.deepEqual(
       first?.lines.map(({ title }) => title),
       [
-        'fsync on server 1 took 7 s',
+        'fsync on server 1 took 7 s, logged at its end',
         'server 3 (leader) timed out waiting for an ACK from server 1',
         'server 1 found the leader, and joined 2.5 s later',
       ],

@@ -30,7 +30,7 @@ describe('each line of an incident says what it proves', () => {
   it('for a GC pause, and for packet loss', async () => {
     assert.deepEqual(await evidenceIn('samples/recorded/incident'), [
       [
-        'zk-4/gc.log:201  server 4 paused for 15.7 s (Full GC)',
+        'zk-4/gc.log:201  server 4 paused for 15.7 s (Full GC), logged at its end',
         'zk-5/zookeeper.log:286  server 5 (leader) timed out waiting for server 4',
         'zk-4/zookeeper.log:298  server 4 rejoined',
       ],
