@@ -48,6 +48,17 @@ describe('a connection that the leader logs', () => {
     );
   });
 
+  for (const [time, isEndKnown] of [
+    ['10:02:00.050', true],
+    ['10:02:00.600', false],
+    ['10:02:03.000', false],
+  ] as const)
+    it(`${isEndKnown ? 'dates' : 'does not date'} the return if that server's vote arrives at ${time}`, async () => {
+      const vote = `${time} INFO FastLeaderElection: Notification: my state:LEADING; n.sid:1, n.state:LOOKING, n.leader:1, n.round:0x2, n.peerEpoch:0x1, n.zxid:0x100000002, message format version:0x2, n.config version:0x0`;
+      const { incidents } = await diagnose(withLeaderLines([connects('10:02:00'), vote]));
+      assert.equal(incidents[0]?.outages[0]?.endUnknown === undefined, isEndKnown);
+    });
+
   it('is a join at the end of such a series, if the leader keeps it', async () => {
     const attempts = ['00.000', '00.400', '00.800'].map((at) => connects(`10:02:${at}`));
     assert.equal(await isStillOut(withLeaderLines(attempts)), false);
@@ -58,4 +69,28 @@ describe('a connection that the leader logs', () => {
       const warnings = serverLog(1, fails('10:01:00', 'readPacket'), fails('10:02:03', method));
       assert.equal(await isStillOut(withLeaderLines([connects('10:02:00')], warnings)), true);
     });
+});
+
+describe('a log that begins just before its server loses the leader', () => {
+  async function impactAfter(method: string): Promise<string> {
+    const log = serverLog(
+      1,
+      '10:00:59 INFO FastLeaderElection: Notification: my state:FOLLOWING; n.sid:2, n.state:LOOKING, n.leader:2, n.round:0x2, n.peerEpoch:0x1, n.zxid:0x100000002, message format version:0x2, n.config version:0x0',
+      `10:01:00 WARN Follower: Exception when following the leader
+java.net.SocketTimeoutException: Read timed out
+\tat org.apache.zookeeper.server.quorum.Learner.${method}(Learner.java:581)`,
+      '10:01:00.001 INFO QuorumPeer: LOOKING',
+      '10:01:00.200 INFO QuorumPeer: FOLLOWING',
+      '10:01:00.300 INFO Learner: Learner received UPTODATE message',
+    );
+    const { incidents } = await diagnose({ ...ensemble({}), 'zk-1/zookeeper.log': log });
+    assert.equal(incidents.length, 1);
+    return String(incidents[0]?.words);
+  }
+
+  it('says that the outage began earlier if the server was still syncing', async () =>
+    assert.match(await impactAfter('syncWithLeader'), /began before the logs start/));
+
+  it('does not say so if the server was serving', async () =>
+    assert.doesNotMatch(await impactAfter('readPacket'), /began before/));
 });

@@ -3,6 +3,7 @@ import { describe, it } from 'node:test';
 import { explain } from '../../server/src/features/explain/explain.ts';
 import { incidents } from '../../server/src/findings/list/incidents.ts';
 import { asText } from '../../server/src/output/text.ts';
+import { openForDiagnosis } from '../../server/src/terminal/openPaths.ts';
 import { snapshotOfText } from '../../server/src/workspace/pastedText.ts';
 import { DEFAULT_SETTINGS } from '../../server/src/workspace/settings.ts';
 import { randomInt, seeded } from '../log/random.ts';
@@ -194,4 +195,16 @@ it('reports a FIPS warning and the failure after it once', async () => {
     logged('ERROR', 'SASL authentication with Zookeeper Quorum member failed.'),
   ];
   assert.deepEqual(await causesOf(fenced(lines.join('\n'))), ['auth/fips-mode']);
+});
+
+describe('a file with too few dates to be a log', () => {
+  it('is not called unread if one of its lines is a finding', async () => {
+    const folder = new LogFolder();
+    const error = "shop.StartException: The chroot was given, but the znode doesn't exist. zk-1:2181/shop";
+    folder.write('paste.txt', `${logged('ERROR', 'Could not start')}\n${error}\n`);
+    const { snapshot } = await openForDiagnosis([folder.path], DEFAULT_SETTINGS);
+    const { problems, unread } = await incidents(snapshot);
+    assert.equal(problems.length, 1);
+    assert.deepEqual(unread, []);
+  });
 });

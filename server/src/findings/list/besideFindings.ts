@@ -37,7 +37,7 @@ export function isNewBeside(findings: readonly ListedFinding[], problem: Problem
 /** These say only that something failed. */
 const VAGUE_IDS: ReadonlySet<string> = new Set([EXCEPTION_RULES.unknown.id, clientNoConnection.id]);
 
-/** Adds problems to an answer. The notes of an empty answer would deny them. */
+/** Adds problems to an answer. The notes of an empty answer would deny them, and so would calling their files unread. */
 export async function withProblems(
   answer: IncidentsAnswer,
   problems: readonly Problem[],
@@ -48,6 +48,7 @@ export async function withProblems(
   return {
     ...answer,
     problems: [...problems, ...answer.problems].sort((a, b) => a.from - b.from),
+    unread: answer.unread.filter(({ uri }) => !problems.some(({ lines }) => lines[0]?.uri === uri)),
     ...(wasEmpty && { notes: [...(answer.omissions ?? []), ...(await notesOnLogs(snapshot))] }),
   };
 }

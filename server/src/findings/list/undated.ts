@@ -43,9 +43,7 @@ export async function withUndated(
   return {
     ...extended,
     servers,
-    unread: answer.unread.filter(
-      ({ uri }) => !(hasNoDates && uris.has(uri)) && !added.some(({ lines }) => lines[0]?.uri === uri),
-    ),
+    unread: extended.unread.filter(({ uri }) => !(hasNoDates && uris.has(uri))),
     notes: [...new Set([...(answer.omissions ?? []), ...explanations, ...notes])],
   };
 }

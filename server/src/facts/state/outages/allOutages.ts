@@ -9,6 +9,7 @@ import { findCausingPause } from '../../pauses/causingPause.ts';
 import { outagesIn } from '../history/history.ts';
 import { hasServedSince } from '../signs/withSigns.ts';
 import { withExcerptOutages } from './excerptOutages.ts';
+import { withEarlierStart } from './failedRejoins.ts';
 import { isNotableWait, type JoinWait, waitsToJoin } from './joining.ts';
 import { readDropouts, LONG_OUTAGE_MS, MAX_DROPOUT_GAP_MS, outagesShownBy } from './lostConnections.ts';
 import { failuresIn, peerReportOf, type ServerOutage } from './outages.ts';
@@ -25,7 +26,7 @@ const MAX_SERVERS = 100;
 export async function findAllOutages(
   cluster: Cluster,
 ): Promise<{ outages: ServerOutage[]; notes: string[] }> {
-  const ofRoles = outagesIn(cluster).outages;
+  const ofRoles = await mapConcurrently(outagesIn(cluster).outages, 1, withEarlierStart);
   const stalls = await findStalls(cluster, ofRoles);
   // A stall that ends a term includes the outage after it.
   const endedTerms = new Set(

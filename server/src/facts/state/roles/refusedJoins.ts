@@ -1,5 +1,5 @@
 // A leader logs a learner's connection, and not whether the learner then served.
-import { firstIndexWhere } from '../../../log/bisect.ts';
+import { firstIndexWhere, itemsBetween } from '../../../log/bisect.ts';
 import { shift } from '../../../log/instant.ts';
 import { SAME_EVENT_MS } from '../../../log/tolerances.ts';
 import { type Server, troublesBetween } from '../../cluster.ts';
@@ -27,16 +27,29 @@ export async function withoutRefusedJoins(
   return observations.filter((observation) => !refused.has(observation));
 }
 
-/** Marks the joins after which the leader sent a snapshot, or was slow even to begin the sync. */
+/** Marks the joins after which the leader sent a snapshot, was slow even to begin the sync, or got a late vote. */
 export async function withSlowJoins(
   observations: readonly PeerObservation[],
   server: Server,
 ): Promise<PeerObservation[]> {
   const slow = new Set<PeerObservation>();
   for (const join of observations.filter(isConnection).slice(-MAX_JOINS))
-    if (await isSlowSync(join, server)) slow.add(join);
+    if (hasLateVote(join, observations, server) || (await isSlowSync(join, server))) slow.add(join);
   return observations.map((each) => (slow.has(each) ? { ...each, mayStillSync: true } : each));
 }
+
+/** A server waits this long between its last vote and its connection, in ms. */
+const VOTE_TO_CONNECTION_MS = 200;
+
+/** Whether a vote of a learner arrived well after its connection. It then gave up, or its packets were held up. */
+const hasLateVote = (
+  { at, reporter }: PeerObservation,
+  observations: readonly PeerObservation[],
+  { timeoutMs }: Server,
+): boolean =>
+  itemsBetween(observations, at + VOTE_TO_CONNECTION_MS, at + timeoutMs).some(
+    (other) => other.reporter === reporter && other.vote?.kind === 'looking',
+  );
 
 async function isSlowSync({ at, reporter }: PeerObservation, { myid }: Server): Promise<boolean> {
   const atOnce = { from: at, to: shift(at, SAME_EVENT_MS) };
