@@ -1,4 +1,4 @@
-// Runs a built `cli.js` once for each message. Its modules stay loaded, which halves the time of the cases.
+// Runs the built command once for each message. Its modules stay loaded, which halves the time of the cases.
 const { Readable } = require('node:stream');
 
 const cli = require.resolve(process.argv[2]);

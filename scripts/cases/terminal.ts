@@ -1,4 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 export interface Command {
@@ -30,6 +31,12 @@ export const V8_FLAGS = [
 const TIMEOUT_MS = 300_000;
 const EXIT_LIMIT_MS = 30_000;
 
+/** `cli.js` loads the modules of `command.js` anew each time. A compared commit may have only `cli.js`. */
+function entryOf(dist: string): string {
+  const command = join(dist, 'command.js');
+  return existsSync(command) ? command : join(dist, 'cli.js');
+}
+
 /** Runs the `log-lens` of a build, one command at a time. */
 export class Terminal {
   readonly dist: string;
@@ -40,16 +47,12 @@ export class Terminal {
   }
 
   async run(command: Command): Promise<Output> {
-    const host = (this.#host ??= fork(
-      join(import.meta.dirname, 'commandHost.cjs'),
-      [join(this.dist, 'cli.js')],
-      {
-        execArgv: V8_FLAGS,
-        serialization: 'advanced',
-        stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
-        env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined },
-      },
-    ));
+    const host = (this.#host ??= fork(join(import.meta.dirname, 'commandHost.cjs'), [entryOf(this.dist)], {
+      execArgv: V8_FLAGS,
+      serialization: 'advanced',
+      stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
+      env: { ...process.env, NO_COLOR: '1', FORCE_COLOR: undefined },
+    }));
     const timer = setTimeout(() => host.kill(), TIMEOUT_MS);
     try {
       const { processBytes, ...output } = await new Promise<Output & { processBytes: number }>(
