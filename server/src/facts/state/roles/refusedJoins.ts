@@ -38,8 +38,8 @@ export async function withSlowJoins(
   return observations.map((each) => (slow.has(each) ? { ...each, mayStillSync: true } : each));
 }
 
-/** A server waits this long between its last vote and its connection, in ms. */
-const VOTE_TO_CONNECTION_MS = 200;
+/** A vote that only waited in a queue is logged within this time of its sender's connection, in ms. */
+const QUEUED_VOTE_MS = 500;
 
 /** Whether a vote of a learner arrived well after its connection. It then gave up, or its packets were held up. */
 const hasLateVote = (
@@ -47,7 +47,7 @@ const hasLateVote = (
   observations: readonly PeerObservation[],
   { timeoutMs }: Server,
 ): boolean =>
-  itemsBetween(observations, at + VOTE_TO_CONNECTION_MS, at + timeoutMs).some(
+  itemsBetween(observations, at + QUEUED_VOTE_MS, at + timeoutMs).some(
     (other) => other.reporter === reporter && other.vote?.kind === 'looking',
   );
 
