@@ -23,7 +23,7 @@ export function missingPrograms() {
   if (!fs.existsSync(WINDOWS_NODE))
     lines.push(
       `${WINDOWS_NODE} is missing. Set WINDOWS_NODE to a node.exe for x64, or run:`,
-      `  micromamba create -y -p "${NODE_FOLDER}" --platform win-64 -c conda-forge nodejs=22`,
+      `  micromamba create -y -p "${NODE_FOLDER}" --platform win-64 -c conda-forge nodejs=26`,
     );
   return lines;
 }
