@@ -203,7 +203,8 @@ const THREAD_DISORDER_MS = 50;
 function neighboursIn(run: readonly Signs[], names: readonly Name[]): { above: Name[]; below: Name[] } {
   const isBorder = (at: number): boolean =>
     (run[at]?.stamp ?? NaN) < (run[at - 1]?.stamp ?? NaN) - THREAD_DISORDER_MS;
-  const [above, below] = [[...names], [...names]];
+  const above = [...names];
+  const below = [...names];
   for (let at = 1; at < names.length; at++) if (!isBorder(at)) above[at] ??= above[at - 1];
   for (let at = names.length - 1; at > 0; at--) if (!isBorder(at)) below[at - 1] ??= below[at];
   return { above, below };
